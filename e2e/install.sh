@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The packages on fresh machines with systemd and without a JDK: the commands of the getting-started pages, then an upgrade under load,
-# a reboot and a removal. Hosts: the first machine, a second one, a laptop, and DNS with Pebble as the CA. VMs are emulated.
+# a reboot, a removal, three servers and a password reset. Hosts: three machines, a laptop, and DNS with Pebble as the CA. VMs are emulated.
 # Needs root and the output of ./dev package.
 # e2e/install.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME.
 set -euo pipefail
@@ -9,9 +9,9 @@ source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-install}
-hosts_count=4
+hosts_count=5
 hosts_ipv4=yes
-first=1 second=2 laptop=3 services_host=4
+first=1 second=2 laptop=3 services_host=4 third=5
 home=${VT_E2E_HOME:-$(mktemp -d /var/tmp/vt-install-XXXXXX)}
 source e2e/lib/services.sh
 source e2e/lib/machines.sh
@@ -21,7 +21,7 @@ domain=vt.example.test
 image=$domain:8440/main/hello:1
 roots=$home/services/pebble-root.pem
 max_commands=8
-all_steps=(nixos machines first second laptop console_cli app repeat upgrade reboot certificate edge remove archive)
+all_steps=(nixos machines ports first second laptop console_cli app repeat upgrade reboot certificate edge remove archive servers password)
 
 # follow MACHINE BLOCK: runs a block of the manual. Only vt setup gets more flags: the test has its own CA, and no KVM.
 follow() {
@@ -32,8 +32,10 @@ follow() {
       *"vt setup --join"*)
         run 1 "$1" "$(printed 'vt setup --join')"
         expect_text "$work/all" 'no /dev/kvm'
-        command="$(printed 'vt setup --join') --allow-emulation"
+        expect_text "$work/all" '^  sudo vt setup .* --containers$'
+        command=$(grep -- '^  sudo vt setup .* --allow-emulation$' "$work/all")
         ;;
+      *"vt setup --add-servers"*) ;;
       *"vt setup"*) command+=" --acme-directory https://acme.example.test:14000/dir --acme-ca-file acme-ca.pem --allow-emulation" ;;
     esac
     echo "$command" >> "$home/commands"
@@ -103,6 +105,33 @@ step_machines() {
   install -m644 "$home/services/ca.pem" "$(machine_root $first)/home/ops/acme-ca.pem"
   # Pebble stands in for a public CA, which a laptop trusts.
   cat "$roots" >> "$(machine_root $laptop)/etc/ssl/certs/ca-certificates.crt"
+}
+
+# hold_web_ports MACHINE: starts another program's service on ports 80 and 443.
+hold_web_ports() {
+  # shellcheck disable=SC2016 # a Perl program
+  echo 'use IO::Socket::INET; my @held = map { IO::Socket::INET->new(LocalPort => $_, Listen => 1, ReuseAddr => 1) or die } 80, 443; sleep' \
+    > "$(machine_root "$1")/opt/webserver.pl"
+  printf '[Service]\nExecStart=/usr/bin/perl /opt/webserver.pl\n' > "$(machine_root "$1")/etc/systemd/system/webserver.service"
+  as_root_on "$1" systemctl start webserver
+  expect_within 30 prints ':443 ' as_root_on "$1" ss -ltn
+}
+
+# refused_for_web_ports MACHINE COMMAND: the command names the program, and its fix frees the ports.
+refused_for_web_ports() {
+  hold_web_ports "$1"
+  run 1 "$1" "$2"
+  expect_text "$work/all" 'port 80/tcp is held by perl .*webserver.service'
+  expect_text "$work/all" 'port 443/tcp is held by perl'
+  run 0 "$1" "$(grep '^  sudo ' "$work/all")"
+}
+
+step_ports() {
+  run 0 $first 'sudo apt install ./vt_*_amd64.deb'
+  refused_for_web_ports $first 'sudo vt setup --allow-emulation'
+  run 1 $first "echo n | script -qec 'sudo vt setup' /dev/null"
+  expect_text "$work/all" 'Use containers\?'
+  [ -z "$(as_root_on $first find /etc/vt /var/lib/vt/server -mindepth 1)" ] || fail "a refused setup changed the machine"
 }
 
 step_first() {
@@ -247,7 +276,10 @@ step_certificate() {
 
 step_edge() {
   run 0 $laptop 'vt tokens create --kind edge'
-  run 0 $second "$(sed -n 's/^ *next *//p' "$work/out")"
+  local command
+  command=$(sed -n 's/^ *next *//p' "$work/out")
+  refused_for_web_ports $second "$command"
+  run 0 $second "$command"
   expect_within 180 app_answers --connect-to "::192.0.2.$second:"
 }
 
@@ -268,6 +300,64 @@ step_archive() {
   expect_within 600 ready_instances 2
 }
 
+# via_third COMMAND: runs a client command as the operator, against the third server.
+via_third() { as_user_on $third "VT_SERVER=https://192.0.2.$third:8440 VT_CA_FILE=ca.pem VT_TOKEN=\$(cat token) vt $1"; }
+count_via_third() { [ "$(via_third "$2 --json" 2>/dev/null | jq "[.items[] | select($3)] | length")" = "$1" ]; }
+edge_follows_another() { prints "\"server\" : \"192.0.2.[$second$third]:" as_root_on $first vt edge status --data-dir /var/lib/vt/edge; }
+
+# The second machine is a node already, and the third is new.
+step_servers() {
+  local joins
+  machine_create $third third
+  machine_boot $third
+  give $third distribution/target/vt_*_amd64.deb
+  run 0 $third 'sudo apt install ./vt_*_amd64.deb'
+  follow $first servers
+  mapfile -t joins < <(grep -- 'vt setup --join' "$work/out")
+  run 0 $second "${joins[0]}"
+  run 1 $third "${joins[0]}"
+  expect_text "$work/all" 'used or expired'
+  run 0 $third "${joins[1]}"
+  run 0 $third "${joins[1]}"
+  run 0 $first 'sudo vt setup'
+  as_user_on $first 'vt auth tokens create third --format ids' > "$work/token"
+  give $third "$work/token" "$(machine_root $first)/var/lib/vt/server/ca.pem"
+  expect_within 300 count_via_third 3 'cluster servers' '.member == "voter"'
+
+  # Both agents and the edge were configured with the first server only. After their restart, only the others can have served them.
+  as_root_on $first systemctl stop vt-server
+  expect_within 120 edge_follows_another
+  local n
+  for n in $first $second; do
+    as_root_on "$n" sh -c 'systemctl stop vt-agent && rm /var/lib/vt/agent/plan.json && systemctl start vt-agent'
+    expect_within 300 as_root_on "$n" test -s /var/lib/vt/agent/plan.json
+  done
+  expect_within 300 count_via_third 2 'nodes list' '.health == "online"'
+  expect_exit 0 via_third 'projects create without-first --org main'
+  as_root_on $first systemctl start vt-server
+}
+
+# post_to_third PATH JSON
+post_to_third() {
+  on $laptop curl -sSf --max-time 60 --cacert "$(machine_root $first)/var/lib/vt/server/ca.pem" -H "Origin: https://192.0.2.$third:8440" \
+    -H 'Content-Type: application/json' "https://192.0.2.$third:8440$1" -d "$2"
+}
+
+# At least one of the two servers is a follower.
+step_password() {
+  run 3 $third 'vt server reset-password you@example.test'
+  run 4 $third 'sudo vt server reset-password typo@example.test'
+  expect_text "$work/all" 'use one of: you@example.test'
+  local n password
+  for n in $second $third; do
+    follow "$n" password
+    password="new password number $n"
+    expect_exit 0 post_to_third /v1/auth/invitations/accept "{\"token\": \"$(sed -n 's/.*invite#//p' "$work/all")\", \"password\": \"$password\"}"
+    expect_exit 0 post_to_third /v1/auth/login "{\"email\": \"you@example.test\", \"password\": \"$password\"}"
+  done
+  expect_within 30 count_via_third 2 'api GET /v1/audit?action=bootstrap.reset_password' true
+}
+
 finish() {
   local status=$? n file
   if [ $status -ne 0 ]; then
@@ -275,7 +365,7 @@ finish() {
   fi
   [ ! -f "$home/load.pid" ] || { kill "$(cat "$home/load.pid")" && rm "$home/load.pid"; } || true
   if [ "${VT_E2E_KEEP:-no}" = no ]; then
-    for n in $laptop $second $first; do machine_delete "$n"; done
+    for n in $third $laptop $second $first; do machine_delete "$n"; done
     for file in "$home"/*.pid; do [ ! -f "$file" ] || kill "$(cat "$file")" || true; done
     hosts_down
     rm -rf --one-file-system "$home"

@@ -43,3 +43,27 @@ paths:
                       - { $ref: "#/components/schemas/User" }
                   receipt: { $ref: "#/components/schemas/Receipt" }
                   secret: { type: [string, "null"] }
+  /v1/bootstrap/reset-password:
+    post:
+      operationId: bootstrap.reset_password
+      summary: Exchange this server's recovery code for an invitation that resets an operator's password and authenticator
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [code, email]
+              properties:
+                code: { type: string, description: "The recovery code, from the file in this server's data directory." }
+                email: { type: string, maxLength: 254 }
+      responses:
+        "200":
+          description: The invitation, which is shown once
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [secret]
+                properties:
+                  secret: { type: string }

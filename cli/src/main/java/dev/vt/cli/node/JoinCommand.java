@@ -7,13 +7,13 @@ public final class JoinCommand {
     /**
      * The shell's built-in {@code echo} keeps the token out of the process list.
      *
-     * @param kind node or edge
+     * @param kind node, edge or server
      * @param server the gRPC address, {@code host:port}
      * @param fingerprint of the cluster's CA, with {@code sha256:}
      */
     public static String of(String token, String kind, String server, String fingerprint) {
         return "echo " + quoted(token) + " | sudo vt setup --join " + quoted(server) + " --fingerprint "
-                + quoted(fingerprint) + " --token-file -" + (kind.equals("edge") ? " --edge" : "");
+                + quoted(fingerprint) + " --token-file -" + (kind.equals("node") ? "" : " --" + kind);
     }
 
     /** Returns the word as the shell must read it. */

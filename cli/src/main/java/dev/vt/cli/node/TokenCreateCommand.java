@@ -57,6 +57,10 @@ final class TokenCreateCommand extends VtCommand {
         if (!session.globals().isJson() && !secret.isEmpty()) {
             session.out().println("      token     " + secret);
             session.out().println("      next      " + joining(session, secret));
+            if (kind.equals("server")) {
+                session.out()
+                        .println("      or        with the package, run on a server: sudo vt setup --add-servers 1");
+            }
         }
         return 0;
     }

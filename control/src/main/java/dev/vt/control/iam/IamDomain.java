@@ -20,6 +20,7 @@ import dev.vt.control.iam.auth.RoleChanges;
 import dev.vt.control.iam.auth.TokenAuthenticator;
 import dev.vt.control.iam.bootstrap.BootstrapCode;
 import dev.vt.control.iam.bootstrap.BootstrapFeature;
+import dev.vt.control.iam.bootstrap.PasswordReset;
 import dev.vt.control.iam.bootstrap.Recovery;
 import dev.vt.control.iam.bootstrap.RecoveryAudit;
 import dev.vt.control.iam.devicelogin.DeviceFeature;
@@ -147,7 +148,15 @@ public final class IamDomain {
                         random,
                         options.retention()),
                 new BootstrapFeature(new BootstrapFeature.Wiring(
-                        mutations, users, orgs, tokens, bootstrapCode, recovery, context.ids(), passwords)),
+                        mutations,
+                        users,
+                        orgs,
+                        tokens,
+                        bootstrapCode,
+                        recovery,
+                        new PasswordReset(context.system(), users, invitations, recovery),
+                        context.ids(),
+                        passwords)),
                 new DeviceFeature(new DeviceFeature.Wiring(
                         state,
                         options.keys(),

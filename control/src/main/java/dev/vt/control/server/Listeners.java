@@ -3,6 +3,7 @@ package dev.vt.control.server;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.crypto.ca.ServerTls;
+import dev.vt.control.fleet.enrollment.MasterKeyGrants;
 import dev.vt.control.framework.http.Dispatcher;
 import dev.vt.control.framework.http.HttpLimits;
 import dev.vt.control.framework.http.HttpOptions;
@@ -109,6 +110,7 @@ final class Listeners {
                 tls.grpc(),
                 domains.fleet.enroller(),
                 domains.fleet.renewer(),
+                new MasterKeyGrants(options.dataDir(), cluster.context.state(), cluster.context.system()),
                 group.admission(),
                 api,
                 group.isRaft() ? forServers() : null);

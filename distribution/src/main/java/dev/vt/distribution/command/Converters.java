@@ -20,6 +20,7 @@ final class Converters {
         root.registerConverter(InetSocketAddress.class, text -> convert(text, Converters::socket, "ADDRESS:PORT"));
         root.registerConverter(URI.class, text -> convert(text, URI::create, "a URL"));
         root.registerConverter(int.class, text -> convert(text, Integer::valueOf, "a number"));
+        root.registerConverter(Integer.class, text -> convert(text, Integer::valueOf, "a number"));
         root.registerConverter(Duration.class, Converters::seconds);
         root.registerConverter(boolean.class, Converters::isSet);
     }

@@ -1,6 +1,7 @@
 package dev.vt.distribution.command;
 
 import dev.vt.control.iam.bootstrap.RecoverOperator;
+import dev.vt.control.server.launcher.ResetPasswordCommand;
 import dev.vt.control.server.launcher.ServerConfig;
 import dev.vt.control.server.launcher.ServerMain;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The command line of {@code vt server}. */
@@ -28,6 +30,7 @@ import picocli.CommandLine.Spec;
             ServerRole.Join.class,
             BackupCommands.Backup.class,
             BackupCommands.Restore.class,
+            ServerRole.ResetPassword.class,
             ServerRole.Recover.class,
             KeyCommands.class
         })
@@ -304,9 +307,33 @@ public final class ServerRole {
     }
 
     @Command(
+            name = "reset-password",
+            description = {
+                "Print a link that resets an operator's password and authenticator.",
+                "",
+                "Run it as root on any running server. The reset is recorded in the audit log."
+            })
+    static final class ResetPassword implements RoleCommand {
+        @Parameters(paramLabel = "EMAIL", description = "Email address of the operator.")
+        String email = "";
+
+        @Option(
+                names = "--data-dir",
+                paramLabel = "DIR",
+                description = "Data directory of the server. Default: /var/lib/vt/server.")
+        Path dataDir = Path.of("/var/lib/vt/server");
+
+        @Override
+        public int run() {
+            return ResetPasswordCommand.run(dataDir, email, System.out, System.err, Clock.systemUTC());
+        }
+    }
+
+    @Command(
             name = "recover-operator",
             description = {
-                "Restore access for an operator who lost their password or authenticator.",
+                "Create a code with which a script makes any user an operator.",
+                "For a forgotten password, use 'vt server reset-password' instead.",
                 "",
                 "Writes a single-use code, valid for one hour, to a file that only the owner of the data directory can read,"
                         + " and prints the file's path. Send the code to the leader:",

@@ -35,9 +35,7 @@ final class FirstMachine {
         if (flags.address != null && !address.equals(flags.address(host, Optional.empty()))) {
             throw new SetupException("this cluster was set up with the address " + address, "omit --address");
         }
-        this.settings = withDomain(existing.withDefault("listen", "[::]:" + Service.API_PORT)
-                .withDefault("grpc_listen", "[::]:" + Service.GRPC_PORT)
-                .withDefault("advertise", address));
+        this.settings = withDomain(ServerSettings.withAddress(existing, address));
         this.dataDir = settings.path("data_dir", Service.SERVER.dataDir());
         this.domain = settings.string("domain");
         this.operator = new Operator(url(address), dataDir.resolve("ca.pem"));
@@ -71,10 +69,7 @@ final class FirstMachine {
             host.step("Creating the operator " + flags.email());
             operator.bootstrap(code, flags.email(), flags.org);
         }
-        String fingerprint = "sha256:"
-                + operator.call("api", "GET", "/v1/cluster")
-                        .findPath("ca_fingerprint")
-                        .asText();
+        String fingerprint = operator.fingerprint();
         JsonNode config = operator.call("config", "get");
         warnings.addAll(checkConfiguredPorts(config));
         String appDomain = configureCluster(config);
@@ -121,15 +116,17 @@ final class FirstMachine {
         return new PortCheck(host).require(ports, "");
     }
 
-    private List<String> checkConfiguredPorts(JsonNode config) throws IOException, InterruptedException, SetupException {
-        List<Port> ports = new ArrayList<>(
-                Port.http(RoleSettings.of(Service.EDGE), config.findPath("http_port").asInt(Port.HTTP)));
+    private List<String> checkConfiguredPorts(JsonNode config)
+            throws IOException, InterruptedException, SetupException {
+        List<Port> ports = new ArrayList<>(Port.http(
+                RoleSettings.of(Service.EDGE), config.findPath("http_port").asInt(Port.HTTP)));
         int wireguard = config.findPath("wireguard_port").asInt(Port.WIREGUARD);
         ports.add(Port.wireguard(wireguard, false));
         return new PortCheck(host)
                 .require(ports, "").stream()
-                        .map(warning -> warning + ". Or, before you add a machine: vt config set network.wireguard_port="
-                                + (wireguard + 1))
+                        .map(warning ->
+                                warning + ". Or, before you add a machine: vt config set network.wireguard_port="
+                                        + (wireguard + 1))
                         .toList();
     }
 
@@ -200,7 +197,7 @@ final class FirstMachine {
 
     /** Only until the setup has succeeded once, because the link would reset a password. */
     private Optional<String> passwordLink(String console) throws IOException, SetupException {
-        Path marker = dataDir.resolveSibling("setup-complete");
+        Path marker = completionMarker(dataDir);
         if (Files.exists(marker)) {
             return Optional.empty();
         }
@@ -210,8 +207,12 @@ final class FirstMachine {
         return Optional.of(console + link.substring(link.indexOf("/invite#")));
     }
 
+    static Path completionMarker(Path dataDir) {
+        return dataDir.resolveSibling("setup-complete");
+    }
+
     private int port(String key) {
-        return ServerAddress.parse(settings.string(key).orElseThrow()).port();
+        return ServerSettings.port(settings, key);
     }
 
     private String url(String hostName) {

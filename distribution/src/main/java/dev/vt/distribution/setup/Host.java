@@ -40,6 +40,17 @@ final class Host {
         boolean ok() {
             return exitCode == 0;
         }
+
+        /** Returns the error message of a vt command, which log lines may precede. */
+        String error() {
+            String prefix = "^(vt \\w+ enroll|error): ";
+            return output.lines()
+                    .filter(line -> line.matches(prefix + ".*"))
+                    .findFirst()
+                    .or(() -> output.lines().findFirst())
+                    .orElse("")
+                    .replaceFirst(prefix, "");
+        }
     }
 
     @FunctionalInterface

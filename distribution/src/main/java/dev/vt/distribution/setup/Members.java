@@ -49,22 +49,27 @@ final class Members {
         Path trusted = RoleSettings.of(Service.AGENT)
                 .path("data_dir", Service.AGENT.dataDir())
                 .resolve("ca.pem");
-        if (!isEnrolled(Service.AGENT)) {
+        if (!isEnrolled(Service.AGENT) || trusts(trusted, enrollment.fingerprint())) {
             return;
-        }
-        try (InputStream in = Files.newInputStream(trusted)) {
-            for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                if (enrollment.fingerprint().equals("sha256:" + Digests.sha256Hex(ca.getEncoded()))) {
-                    return;
-                }
-            }
-        } catch (CertificateException e) {
-            throw new IOException(trusted + " is damaged", e);
         }
         throw new SetupException(
                 "this machine is a node of another cluster; nothing was changed",
                 "delete the node there, then here: sudo systemctl stop vt-vms vt-edge, and move /etc/vt/*.toml and "
                         + trusted.getParent() + " away");
+    }
+
+    /** Whether a file of CA certificates has the one with this fingerprint. */
+    static boolean trusts(Path authorities, String fingerprint) throws IOException {
+        try (InputStream in = Files.newInputStream(authorities)) {
+            for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                if (fingerprint.equals("sha256:" + Digests.sha256Hex(ca.getEncoded()))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (CertificateException e) {
+            throw new IOException(authorities + " is damaged", e);
+        }
     }
 
     NodeFacts startAgent(TokenSource tokens, DriverChoice choice)
@@ -83,7 +88,8 @@ final class Members {
         }
         Optional<NodeFacts> node = NodeFacts.of(report);
         if (node.isEmpty()) {
-            boolean containers = report.drivers().stream().anyMatch(each -> each.driver().equals("container"));
+            boolean containers =
+                    report.drivers().stream().anyMatch(each -> each.driver().equals("container"));
             throw new SetupException(
                     "this machine cannot run instances: " + reasons(report),
                     (containers ? "containers need Linux 6.2 or later, as in Debian 13, and loop devices; see: " : "")
@@ -100,7 +106,10 @@ final class Members {
                 .isPresent();
         host.start(Service.AGENT, settings, failedBefore);
         host.step("Waiting for the agent to start a test instance");
-        host.await(Service.AGENT, "the test instance", () -> DriverReport.read(runDir).isPresent());
+        host.await(
+                Service.AGENT,
+                "the test instance",
+                () -> DriverReport.read(runDir).isPresent());
         return DriverReport.read(runDir).orElseThrow();
     }
 
@@ -140,12 +149,7 @@ final class Members {
             Host.Result result = host.runVtAs(service.user(), arguments, "");
             if (!result.ok()) {
                 throw new SetupException(
-                        "cannot enroll at " + enrollment.server() + ": "
-                                + result.output()
-                                        .lines()
-                                        .findFirst()
-                                        .orElse("")
-                                        .replaceFirst("^(vt \\w+ enroll|error): ", ""),
+                        "cannot enroll at " + enrollment.server() + ": " + result.error(),
                         "if the name is taken, add --name NAME; for a new token, run on a signed-in machine: vt tokens create");
             }
         } finally {

@@ -54,6 +54,12 @@ final class Operator {
         return Json.parse(run(Map.of("VT_SERVER", url, "VT_CA_FILE", caFile.toString()), all));
     }
 
+    /** Returns the fingerprint of the cluster's CA, with {@code sha256:}. */
+    String fingerprint() throws SetupException {
+        return "sha256:"
+                + call("api", "GET", "/v1/cluster").findPath("ca_fingerprint").asText();
+    }
+
     String enrollmentToken(String kind) throws SetupException {
         return call("tokens", "create", "--kind=" + kind).findPath("secret").asText();
     }

@@ -38,7 +38,8 @@ record Port(Protocol protocol, InetAddress address, int number, String purpose, 
 
     static List<Port> ofAgent(RoleSettings agent) {
         List<Port> ports = new ArrayList<>(gossip());
-        ports.add(new Port(Protocol.TCP, ALL_ADDRESSES, HEALTH_PROBE, "the health probe, which then uses a random port", false));
+        ports.add(new Port(
+                Protocol.TCP, ALL_ADDRESSES, HEALTH_PROBE, "the health probe, which then uses a random port", false));
         for (Protocol protocol : Protocol.values()) {
             ports.add(new Port(protocol, RESOLVER, DNS, "the DNS of instances", true));
         }
@@ -74,7 +75,8 @@ record Port(Protocol protocol, InetAddress address, int number, String purpose, 
 
     private static List<Port> gossip() {
         return GOSSIP.stream()
-                .map(number -> new Port(Protocol.UDP, ALL_ADDRESSES, number, "gossip, which may then use a random port", false))
+                .map(number -> new Port(
+                        Protocol.UDP, ALL_ADDRESSES, number, "gossip, which may then use a random port", false))
                 .toList();
     }
 

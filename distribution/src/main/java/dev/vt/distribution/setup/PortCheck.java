@@ -33,7 +33,8 @@ final class PortCheck {
     List<String> require(List<Port> ports, String advice) throws IOException, InterruptedException, SetupException {
         Host.Result sockets = host.run(Listener.COMMAND, "");
         if (!sockets.ok()) {
-            throw new SetupException("cannot list the listening ports: " + sockets.output(), "sudo apt install iproute2");
+            throw new SetupException(
+                    "cannot list the listening ports: " + sockets.output(), "sudo apt install iproute2");
         }
         List<Listener> listeners = Listener.parse(sockets.output());
         List<Conflict> conflicts = new ArrayList<>();

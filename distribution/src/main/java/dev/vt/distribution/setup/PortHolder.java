@@ -20,7 +20,8 @@ sealed interface PortHolder {
      * @param mainPid 0 if it has no main process
      */
     record Unit(String name, long mainPid) {
-        private static final Pattern CGROUP = Pattern.compile("(?m)/system\\.slice/(?:[^/\\n]+\\.slice/)*([\\w@.:-]+\\.service)");
+        private static final Pattern CGROUP =
+                Pattern.compile("(?m)/system\\.slice/(?:[^/\\n]+\\.slice/)*([\\w@.:-]+\\.service)");
 
         /** @param cgroups the content of {@code /proc/PID/cgroup} */
         static Optional<String> nameIn(String cgroups) {
@@ -50,7 +51,8 @@ sealed interface PortHolder {
         }
         // A program that cron or sshd started is in their unit, which the operator does not want to disable.
         return unit.filter(found -> listener.owners().stream().anyMatch(each -> each.pid() == found.mainPid()))
-                .map(found -> new Other(process + ", " + found.name() + ")", "sudo systemctl disable --now " + found.name()))
+                .map(found ->
+                        new Other(process + ", " + found.name() + ")", "sudo systemctl disable --now " + found.name()))
                 .orElseGet(() -> new Other(process + ")", "sudo kill " + owner.pid()));
     }
 

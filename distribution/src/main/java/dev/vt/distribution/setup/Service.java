@@ -15,6 +15,7 @@ enum Service {
     static final Path KERNEL_BUNDLE = Path.of("/var/lib/vt/kernels/current");
     static final int API_PORT = 8440;
     static final int GRPC_PORT = 8441;
+    static final int RAFT_PORT = 8442;
 
     String role() {
         return name().toLowerCase(Locale.ROOT);

@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,9 +40,10 @@ import picocli.CommandLine.Spec;
             "Set up this machine as a new cluster, or add it to one. Run it as root; it is safe to repeat.",
             "",
             "A new cluster has a server, an agent and an edge, and your client is signed in to it. To add a machine, run the"
-                    + " command that 'vt tokens create' prints."
+                    + " command that 'vt tokens create' prints. To add servers, start with --add-servers."
         })
 public final class SetupRole implements RoleCommand {
+    private static final int MAX_NEW_SERVERS = 6;
     private static final int MAX_TOKEN_BYTES = 1024;
     /** Holds a token from standard input after a failure, so that the suggested command needs no secret. */
     private static final Path SAVED_TOKEN = Path.of("/run/vt-setup.token");
@@ -115,6 +117,17 @@ public final class SetupRole implements RoleCommand {
     @Option(names = "--edge", description = "With --join: add an edge to a machine that is already a node.")
     boolean edge;
 
+    @Option(names = "--server", description = "With --join: make this machine a server instead of a node.")
+    boolean server;
+
+    @Option(
+            names = "--add-servers",
+            paramLabel = "COUNT",
+            description = "On a server: switch it to Raft mode if necessary, and print a command for each new server."
+                    + " A cluster of three survives the loss of one.")
+    @Nullable
+    Integer addServers;
+
     @Option(names = "--name", paramLabel = "NAME", description = "Name of this machine. Default: its host name.")
     @Nullable
     String name;
@@ -148,6 +161,13 @@ public final class SetupRole implements RoleCommand {
 
     @Override
     public void validate(Collection<String> problems) {
+        if (addServers != null) {
+            validateAddServers(addServers, problems);
+            return;
+        }
+        if (server && (edge || containers || allowEmulation || !skippedPorts.isEmpty())) {
+            problems.add("--edge, --containers, --allow-emulation and --skip-port apply to a node, not to --server");
+        }
         if (name != null && !name.matches(NAME)) {
             problems.add("--name must be 1 to 32 lower-case letters, digits or dashes, starting with a letter");
         }
@@ -174,9 +194,23 @@ public final class SetupRole implements RoleCommand {
         }
     }
 
+    private void validateAddServers(int count, Collection<String> problems) {
+        if (count < 1 || count > MAX_NEW_SERVERS) {
+            problems.add("--add-servers must be 1 to " + MAX_NEW_SERVERS);
+        }
+        if (givenOptions().stream()
+                .anyMatch(option -> !List.of("--add-servers", "--json").contains(option.longestName()))) {
+            problems.add("--add-servers cannot be combined with other flags, except --json");
+        }
+    }
+
+    private Set<OptionSpec> givenOptions() {
+        return Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionsSet();
+    }
+
     private void validateNewCluster(Collection<String> problems) {
-        if (fingerprint != null || tokenFile != null || edge || !skippedPorts.isEmpty()) {
-            problems.add("--fingerprint, --token-file, --edge and --skip-port require --join");
+        if (fingerprint != null || tokenFile != null || server || edge || !skippedPorts.isEmpty()) {
+            problems.add("--fingerprint, --token-file, --server, --edge and --skip-port require --join");
         }
         if (email != null && !email.matches("[^@\\s]+@[^@\\s]+\\.[^@\\s]+")) {
             problems.add("--email must be an email address");
@@ -207,7 +241,9 @@ public final class SetupRole implements RoleCommand {
         try {
             requireInstalled();
             Host host = new Host(System.err);
-            Summary summary = join == null ? create(host) : join(host, join);
+            Report summary = addServers != null
+                    ? new ServerInvitations(host).run(addServers)
+                    : join == null ? create(host) : join(host, join);
             if (json) {
                 System.out.println(Json.object()
                         .put("schema", "vt.setup/v1")
@@ -253,16 +289,20 @@ public final class SetupRole implements RoleCommand {
         return new FirstMachine(host, this).run(driverChoice(host));
     }
 
-    private Summary join(Host host, ServerAddress server) throws IOException, InterruptedException, SetupException {
+    private Report join(Host host, ServerAddress seed) throws IOException, InterruptedException, SetupException {
         if (edge && !Members.isEnrolled(Service.AGENT)) {
             throw new SetupException(
                     "an edge needs an agent on its machine",
                     "first run the command that this prints: vt tokens create");
         }
         String ca = Objects.requireNonNull(fingerprint).toLowerCase(Locale.ROOT);
-        Members members = new Members(
-                host, new Members.Enrollment(server, ca, name(), address(host, Optional.of(server.host()))));
+        Members.Enrollment enrollment =
+                new Members.Enrollment(seed, ca, name(), address(host, Optional.of(seed.host())));
+        Members members = new Members(host, enrollment);
         members.requireSameCluster();
+        if (server) {
+            return new FurtherServer(host, enrollment).run(this::token);
+        }
         List<String> warnings = checkPorts(host);
         DriverChoice choice = driverChoice(host);
         choice.check();
@@ -295,12 +335,13 @@ public final class SetupRole implements RoleCommand {
     private DriverChoice driverChoice(Host host) {
         Shell.Terminals terminals = Terminals.detect();
         boolean interactive = !json && terminals.err() && (terminals.in() || "-".equals(tokenFile));
-        ContainerOffer offer = new ContainerOffer(question -> interactive ? host.ask(question) : Optional.empty(), flag -> {
-            if ("-".equals(tokenFile)) {
-                host.write(SAVED_TOKEN, token().getBytes(StandardCharsets.UTF_8), "root");
-            }
-            return commandWith(flag);
-        });
+        ContainerOffer offer =
+                new ContainerOffer(question -> interactive ? host.ask(question) : Optional.empty(), flag -> {
+                    if ("-".equals(tokenFile)) {
+                        host.write(SAVED_TOKEN, token().getBytes(StandardCharsets.UTF_8), "root");
+                    }
+                    return commandWith(flag);
+                });
         Optional<Fallback> fallback = containers
                 ? Optional.of(Fallback.CONTAINERS)
                 : allowEmulation ? Optional.of(Fallback.EMULATION) : Optional.empty();
@@ -310,7 +351,7 @@ public final class SetupRole implements RoleCommand {
     /** Returns this command with one more flag. */
     String commandWith(String flag) {
         List<String> words = new ArrayList<>(List.of("sudo", "vt", "setup"));
-        for (OptionSpec option : Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionsSet()) {
+        for (OptionSpec option : givenOptions()) {
             if (option.typeInfo().isBoolean()) {
                 words.add(option.longestName());
                 continue;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolation the weakest that an instance on this machine can get
  * @param cluster null on a machine that joined
  */
-record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, List<String> warnings) {
+record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, List<String> warnings) implements Report {
     /** @param passwordLink null if an earlier run has printed it */
     @JsonNaming(SnakeCaseStrategy.class)
     record Cluster(
@@ -27,7 +27,8 @@ record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, Li
             String joinCommand,
             String masterKey) {}
 
-    void print(PrintStream out) {
+    @Override
+    public void print(PrintStream out) {
         out.println(cluster == null ? "OK    this machine has joined the cluster" : "OK    vt is running");
         out.println("      driver    " + driver);
         out.println("      isolation " + isolation.description());
@@ -44,6 +45,8 @@ record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, Li
             }
             out.println("\nAdd a machine (the token works once, for an hour; 'vt tokens create' prints another):\n  "
                     + cluster.joinCommand());
+            out.println(
+                    "\nAdd two servers, so that the cluster survives the loss of one:\n  sudo vt setup --add-servers 2");
             out.println("\nCopy " + cluster.masterKey() + " to a safe place. Backups cannot be restored without it.");
         }
         warnings.forEach(warning -> out.println("\nwarning: " + warning));

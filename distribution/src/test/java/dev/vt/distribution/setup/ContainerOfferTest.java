@@ -32,7 +32,10 @@ class ContainerOfferTest {
     @ValueSource(strings = {"y", " Yes "})
     void theQuestionStatesTheCauseAndTheRisk(String answer) throws IOException, SetupException {
         assertThat(answering(answer).make("it has no /dev/kvm")).isEqualTo(Fallback.CONTAINERS);
-        assertThat(questions).singleElement().asString().contains("no /dev/kvm", "share this machine's kernel", "[y/N]");
+        assertThat(questions)
+                .singleElement()
+                .asString()
+                .contains("no /dev/kvm", "share this machine's kernel", "[y/N]");
     }
 
     @ParameterizedTest
@@ -50,7 +53,8 @@ class ContainerOfferTest {
     void theSuggestedCommandKeepsTheFlagsAndReadsTheSavedToken() {
         SetupRole setup = new SetupRole();
         RoleCommandLine.parse(
-                setup, List.of("--join=[fd00::1]:8441", "--token-file", "-", "--edge", "--skip-port=80", "--skip-port=51820"));
+                setup,
+                List.of("--join=[fd00::1]:8441", "--token-file", "-", "--edge", "--skip-port=80", "--skip-port=51820"));
         assertThat(setup.commandWith("--containers"))
                 .isEqualTo("sudo vt setup --join '[fd00::1]:8441' --token-file /run/vt-setup.token --edge"
                         + " --skip-port 80 --skip-port 51820 --containers");
@@ -62,7 +66,8 @@ class ContainerOfferTest {
         RoleSettings containers = Fallback.CONTAINERS.applyTo(emulated);
 
         assertThat(containers.text()).isEqualTo("# mine\nallow_weak_isolation = true\ndriver = [\"container\"]\n");
-        assertThat(Fallback.CONTAINERS.applyTo(containers.with("run_dir", "/r"))).isEqualTo(containers.with("run_dir", "/r"));
+        assertThat(Fallback.CONTAINERS.applyTo(containers.with("run_dir", "/r")))
+                .isEqualTo(containers.with("run_dir", "/r"));
         assertThat(Fallback.EMULATION.applyTo(containers)).isEqualTo(emulated);
     }
 

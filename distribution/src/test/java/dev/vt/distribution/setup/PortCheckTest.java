@@ -18,7 +18,8 @@ class PortCheckTest {
             .getFirst();
 
     private static boolean blocks(String protocol, String local, List<Port> ports) {
-        Listener listener = Listener.parse(protocol + "   UNCONN 0      0   " + local + "   *:*  ").getFirst();
+        Listener listener = Listener.parse(protocol + "   UNCONN 0      0   " + local + "   *:*  ")
+                .getFirst();
         return ports.stream().anyMatch(listener::blocks);
     }
 
@@ -66,11 +67,13 @@ class PortCheckTest {
 
     @Test
     void vtDoesNotConflictWithItself() {
-        Listener kernel = Listener.parse("udp UNCONN 0 0 0.0.0.0:51820 0.0.0.0:*").getFirst();
+        Listener kernel =
+                Listener.parse("udp UNCONN 0 0 0.0.0.0:51820 0.0.0.0:*").getFirst();
 
         assertThat(PortHolder.ofProcess(NGINX, Optional.of(new PortHolder.Unit("vt-edge.service", 5))))
                 .isEqualTo(new PortHolder.Vt());
-        assertThat(PortHolder.ofKernel(kernel, "wg0\t51821\nvtwg0\t51820", "vtwg0")).isEqualTo(new PortHolder.Vt());
+        assertThat(PortHolder.ofKernel(kernel, "wg0\t51821\nvtwg0\t51820", "vtwg0"))
+                .isEqualTo(new PortHolder.Vt());
         assertThat(PortHolder.ofKernel(kernel, "wg0\t51820", "vtwg0"))
                 .isEqualTo(new PortHolder.Other("the WireGuard interface wg0", "sudo wg-quick down wg0"));
     }
@@ -92,7 +95,7 @@ class PortCheckTest {
 
         assertThatExceptionOfType(SetupException.class)
                 .isThrownBy(() -> PortCheck.judge(List.of(http, http, https), ""))
-                .satisfies(e -> assertThat(e.getMessage().lines()).hasSize(2))
+                .satisfies(e -> assertThat(e.getMessage()).hasLineCount(2))
                 .withMessageContainingAll("port 80/tcp is held by nginx", "port 443/tcp is held by nginx")
                 .satisfies(e -> assertThat(e.fix()).containsOnlyOnce("sudo kill 801"));
         assertThat(PortCheck.judge(List.of(new PortCheck.Conflict(Port.wireguard(51820, false), holder)), ""))

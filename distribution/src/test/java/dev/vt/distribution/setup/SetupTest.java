@@ -22,6 +22,33 @@ class SetupTest {
     }
 
     @Test
+    void thePrintedCommandOfAServerIsAccepted() {
+        String command = JoinCommand.of("vt_enr_x", "server", "192.0.2.1:8441", "sha256:" + "ab".repeat(32));
+        String flags = command.replaceFirst(".* setup ", "");
+        assertThat(flags).endsWith(" --token-file - --server").doesNotContain("vt_enr_x");
+        assertThat(problems(flags)).isEmpty();
+        assertThat(problems(flags + " --containers")).singleElement().asString().contains("not to --server");
+    }
+
+    @Test
+    void addServersTakesACountAndNoOtherSetting() {
+        assertThat(problems("--add-servers 2 --json")).isEmpty();
+        assertThat(problems("--add-servers 0")).containsExactly("--add-servers must be 1 to 6");
+        assertThat(problems("--add-servers two")).containsExactly("--add-servers: expected a number");
+        assertThat(problems("--add-servers 2 --domain lab.internal")).hasSize(1);
+    }
+
+    @Test
+    void raftModeKeepsTheAddressesOfAnExistingServer() {
+        RoleSettings direct = new RoleSettings("listen = '[::]:9440'\nadvertise = 'fd00::1'\nmode = 'direct'\n");
+        RoleSettings raft = ServerSettings.withRaft(ServerSettings.withAddress(direct, "192.0.2.9"));
+        assertThat(ServerSettings.url(raft)).isEqualTo("https://[fd00::1]:9440");
+        assertThat(raft.text())
+                .endsWith("mode = \"raft\"\nraft_listen = \"[::]:8442\"\n")
+                .doesNotContain("direct");
+    }
+
+    @Test
     void theJoinCommandQuotesWhatAServerSent() {
         assertThat(JoinCommand.of("a'; b", "node", "[fd00::1]:8441", "sha256:00"))
                 .startsWith("echo 'a'\\''; b' | sudo vt setup --join '[fd00::1]:8441' ");

@@ -25,6 +25,8 @@ import java.nio.file.attribute.PosixFilePermissions;
  * ca.pem           the cluster's CA certificate, for joining machines
  * bootstrap-code   exists until the first operator is created
  * recovery-code    written by {@code vt server recover-operator}; exists until it is used
+ * api.json         the URLs of the API, for commands on this machine
+ * key-grant-HASH   lets the holder of one enrollment token fetch the master key; exists until it is used
  * raft.json        in Raft mode: how this server joined its cluster
  * raft/            in Raft mode: the Raft log
  * recovering       exists while vt server restore runs; prevents a server from starting

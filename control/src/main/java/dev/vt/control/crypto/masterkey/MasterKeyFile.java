@@ -181,7 +181,7 @@ public final class MasterKeyFile implements KeyWrapper {
     }
 
     /** Returns whether the file names a program, without running the program. */
-    static boolean namesProgram(Path file) {
+    public static boolean namesProgram(Path file) {
         try {
             return KeysetProgram.of(Json.parse(Files.readAllBytes(file))).isPresent();
         } catch (IOException e) {

@@ -87,9 +87,12 @@ final class EnrollmentHandlers {
     private Reply create(Call call) {
         Create body = call.body(Create.class);
         if ("server".equals(body.kind()) && !raft) {
-            throw new ProblemException(Problem.of(
-                            ErrorCode.NOT_SUPPORTED, "this server runs in direct mode, so other servers cannot join it")
-                    .withHint("start it with --mode raft"));
+            throw new ProblemException(
+                    Problem.of(
+                                    ErrorCode.NOT_SUPPORTED,
+                                    "this server runs in direct mode, so other servers cannot join it")
+                            .withHint(
+                                    "start it with --mode raft; or, with the package, run on the server: sudo vt setup --add-servers 2"));
         }
         Map<String, String> labels = Objects.requireNonNullElse(body.labels(), Map.of());
         long seconds = Objects.requireNonNullElse(body.expiresInSeconds(), DEFAULT_LIFE.toSeconds());

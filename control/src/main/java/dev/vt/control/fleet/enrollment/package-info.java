@@ -7,6 +7,7 @@
  *                                  └──► revoked
  * Enrollment.Enroll (gRPC, no client certificate) ─► Enroller ─► certificate, CA, id, overlay address and block
  * Enrollment.Renew  (the same)                    ─► CertificateRenewer ─► new certificate
+ * Enrollment.FetchMasterKey (the same)            ─► MasterKeyGrants ─► master.key, for a server before it enrolls
  * </pre>
  *
  * <p>Consuming a token is conditional on the version that was read, so exactly one of two machines with the same token

@@ -119,7 +119,7 @@ public record Endpoint(
                 operation, method, path, access, parameters, keyRequired, bytes, local, safeguards, signature, handler);
     }
 
-    /** Marks an operation that acts on the receiving server and appends no event. It is never forwarded. */
+    /** Marks an operation that acts on the receiving server or needs its files. It is never forwarded. */
     public Endpoint onThisServer() {
         return new Endpoint(
                 operation,

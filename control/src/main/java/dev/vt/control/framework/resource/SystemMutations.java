@@ -50,9 +50,21 @@ public final class SystemMutations {
 
     /** Runs as the given actor, for example the node that sent a report. Only {@code system} actors are fenced. */
     public Outcome run(Actor actor, Consumer<Draft> attempt) {
+        return run(actor, actor.type().equals("system"), attempt);
+    }
+
+    /**
+     * Runs as the actor {@code system/<component>} without a fence, for work that depends on this server's own files. A
+     * follower appends through the leader, so the draft needs a precondition for each fact that it read.
+     */
+    public Outcome onAnyServer(String component, Consumer<Draft> attempt) {
+        return run(Actor.system(component), false, attempt);
+    }
+
+    private Outcome run(Actor actor, boolean fenced, Consumer<Draft> attempt) {
         for (int tries = 0; tries <= Commits.MAX_RETRIES; tries++) {
             Draft draft = commits.draft(actor);
-            if (actor.type().equals("system")) {
+            if (fenced) {
                 OptionalLong epoch = leadership.epoch();
                 if (epoch.isEmpty()) {
                     return new Outcome.Refused(Problem.of(ErrorCode.NO_LEADER, "this server is not the leader"));

@@ -37,8 +37,13 @@ public final class Gatekeeper implements Gate {
     public static final String COOKIE = "__Host-vt_session";
 
     /** Anonymous operations with a lower rate limit, because they accept a guessable secret or create a record. */
-    private static final Set<String> GUESSABLE =
-            Set.of("bootstrap.run", "auth.login", "auth.device.start", "auth.invitations.accept", "auth.links.redeem");
+    private static final Set<String> GUESSABLE = Set.of(
+            "bootstrap.run",
+            "bootstrap.reset_password",
+            "auth.login",
+            "auth.device.start",
+            "auth.invitations.accept",
+            "auth.links.redeem");
 
     /** How long after a sign-in or step-up a session may call endpoints that require step-up authentication. */
     private static final Duration PASSWORD_AGE = Duration.ofMinutes(10);

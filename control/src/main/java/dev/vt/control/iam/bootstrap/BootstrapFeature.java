@@ -60,6 +60,7 @@ public final class BootstrapFeature implements Feature {
             Tokens tokens,
             BootstrapCode code,
             Recovery recovery,
+            PasswordReset passwordReset,
             IdSource ids,
             Passwords passwords) {}
 
@@ -69,6 +70,7 @@ public final class BootstrapFeature implements Feature {
     private final Tokens tokens;
     private final BootstrapCode code;
     private final Recovery recovery;
+    private final PasswordReset passwordReset;
     private final IdSource ids;
     private final Passwords passwords;
 
@@ -79,6 +81,7 @@ public final class BootstrapFeature implements Feature {
         this.tokens = wiring.tokens();
         this.code = wiring.code();
         this.recovery = wiring.recovery();
+        this.passwordReset = wiring.passwordReset();
         this.ids = wiring.ids();
         this.passwords = wiring.passwords();
     }
@@ -93,7 +96,14 @@ public final class BootstrapFeature implements Feature {
         return List.of(
                 Endpoint.get("bootstrap.status", "/v1/bootstrap", Access.anonymous(), _ -> status()),
                 Endpoint.post("bootstrap.run", "/v1/bootstrap", Access.anonymous(), this::run)
-                        .withoutKey());
+                        .withoutKey(),
+                Endpoint.post(
+                                "bootstrap.reset_password",
+                                "/v1/bootstrap/reset-password",
+                                Access.anonymous(),
+                                passwordReset::run)
+                        .withoutKey()
+                        .onThisServer());
     }
 
     @Override

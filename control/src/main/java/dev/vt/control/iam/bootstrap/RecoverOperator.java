@@ -19,6 +19,11 @@ public final class RecoverOperator {
 
     private RecoverOperator() {}
 
+    /** Writes a new code, and returns the path of its file. */
+    public static Path writeCode(Path dataDir, Clock clock) throws IOException {
+        return RecoveryCode.write(dataDir, clock, new SecureRandom());
+    }
+
     /** Writes the code to a file, prints the file's path and returns the exit code. */
     public static int run(Path directory, PrintStream out, PrintStream err, Clock clock) {
         Path dataDir = directory.toAbsolutePath().normalize();
@@ -27,7 +32,7 @@ public final class RecoverOperator {
             return NOT_FOUND;
         }
         try {
-            out.println(RecoveryCode.write(dataDir, clock, new SecureRandom()));
+            out.println(writeCode(dataDir, clock));
             return OK;
         } catch (IOException e) {
             err.println("error: only the owner of " + dataDir + " can create a recovery code: cannot write "

@@ -80,15 +80,22 @@ public final class Recovery {
         return code.isPending();
     }
 
-    Reply run(Call call, BootstrapFeature.Body body) {
+    /**
+     * Audits the creation of the code, and a failed attempt to use it.
+     *
+     * @throws ProblemException if the code is wrong, or cannot be audited
+     */
+    void requireCode(Call call, String given, String action) {
+        if (!code.isPending()) {
+            throw new ProblemException(invalid());
+        }
         audit.record();
-        String given = Objects.requireNonNullElse(body.code(), "");
         if (!code.accepts(given)) {
             denials.record(
                     Actor.system("auth"),
                     Owner.NONE,
                     AuditEntry.denied(
-                            ACTION,
+                            action,
                             "unknown",
                             ErrorCode.TOKEN_INVALID,
                             Set.of(),
@@ -98,6 +105,15 @@ public final class Recovery {
         }
         // The file may have been replaced since the call above, so audit the code that was actually used.
         audit.record(given);
+    }
+
+    void consumeCode() {
+        code.consume();
+    }
+
+    Reply run(Call call, BootstrapFeature.Body body) {
+        String given = Objects.requireNonNullElse(body.code(), "");
+        requireCode(call, given, ACTION);
         String email = Emails.normal(body.email());
         String password = body.password();
         new Checks()
@@ -135,7 +151,7 @@ public final class Recovery {
      * Marks the code as used in the log, so that only one of two concurrent requests succeeds. The file is deleted
      * afterwards.
      */
-    private static void spend(Draft draft, String given) {
+    static void spend(Draft draft, String given) {
         String key = "recovery:" + TokenSecrets.hash(given);
         draft.require(new Precondition.Side(Credentials.KIND, key, 0), invalid())
                 .side(new SideOperation.Put(

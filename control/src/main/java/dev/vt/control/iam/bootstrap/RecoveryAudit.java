@@ -78,7 +78,7 @@ public final class RecoveryAudit implements Reconciler {
 
     private SystemMutations.Outcome append(String fingerprint) {
         String key = "recovery_made:" + fingerprint;
-        return mutations.asSystem("recovery", draft -> {
+        return mutations.onAnyServer("recovery", draft -> {
             if (state.side(Credentials.KIND, key).isPresent()) {
                 return;
             }

@@ -12,7 +12,8 @@
  *
  * <p>Recovery uses the same endpoint. {@code vt server recover-operator}, run on the leader's data directory, writes a
  * recovery code, which the endpoint accepts even though users exist. The server audits the creation of the code and
- * every attempt to use it.
+ * every attempt to use it. {@code vt server reset-password} writes such a code on any server, and exchanges it there
+ * for an invitation ({@link dev.vt.control.iam.bootstrap.PasswordReset}).
  */
 @NullMarked
 package dev.vt.control.iam.bootstrap;

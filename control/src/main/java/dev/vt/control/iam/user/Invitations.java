@@ -46,8 +46,16 @@ public final class Invitations {
         this.retention = retention;
     }
 
-    /** Adds a new invitation to the draft, as its one-time secret. */
-    void issue(Draft draft, Invitation invitation, Instant expiresAt) {
+    /** Adds an invitation that also removes the user's authenticator, and returns its token. */
+    public String issueForRecovery(Draft draft, User user) {
+        UserCommand.Invite command = new UserCommand.Invite(draft.now().plus(LIFE));
+        draft.expect(user.key(), user.row().resourceVersion());
+        draft.decided(UserDecider.decide(user.state(), command, true), event -> Users.encode(user.id(), event));
+        return issue(draft, new Invitation(user.id(), true), command.expiresAt());
+    }
+
+    /** Adds a new invitation to the draft, as its one-time secret, and returns its token. */
+    String issue(Draft draft, Invitation invitation, Instant expiresAt) {
         String userId = invitation.userId();
         String token = TokenSecrets.next(TokenSecrets.INVITATION, random);
         Optional<SideRecord> old = state.side(Credentials.KIND, pointer(userId));
@@ -69,6 +77,7 @@ public final class Invitations {
                         Json.bytes(Json.object().put("kind", "invited").put("hash", TokenSecrets.hash(token))),
                         expiresAt))
                 .secret(token);
+        return token;
     }
 
     /**

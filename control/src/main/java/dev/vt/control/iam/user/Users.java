@@ -7,6 +7,7 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
+import java.util.List;
 import java.util.Optional;
 
 /** The facade for users: looks them up, and adds user events to another feature's batch. Thread-safe. */
@@ -40,6 +41,14 @@ public final class Users {
                 .bind("id", userId)
                 .map((row, context) -> User.of(row))
                 .findOne());
+    }
+
+    /** Returns the addresses of the first twenty enabled operators. */
+    public List<String> operatorEmails() {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT email FROM users WHERE operator AND NOT disabled ORDER BY id LIMIT 20")
+                .mapTo(String.class)
+                .list());
     }
 
     /** Returns whether any user exists, which means that the cluster is bootstrapped. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.vt.api.proto.EnrollRequest;
 import dev.vt.api.proto.EnrollResponse;
 import dev.vt.api.proto.EnrollmentGrpc;
+import dev.vt.api.proto.FetchMasterKeyRequest;
 import dev.vt.control.cluster.membership.ServerAddresses;
 import dev.vt.control.cluster.store.DataDir;
 import dev.vt.control.cluster.store.RaftFile;
@@ -18,6 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateFactory;
@@ -108,14 +110,7 @@ public final class ServerJoin {
     private static EnrollResponse enroll(
             ServerConfig.Join join, ServerAddresses addresses, String version, byte[] request, MasterKeyProof masterKey)
             throws IOException {
-        URI server = URI.create("grpc://" + join.server());
-        ManagedChannel channel = NettyChannelBuilder.forAddress(
-                        server.getHost().replaceAll("[\\[\\]]", ""), server.getPort())
-                .sslContext(GrpcSslContexts.forClient()
-                        .trustManager(join.authority().toFile())
-                        .protocols("TLSv1.3")
-                        .build())
-                .build();
+        ManagedChannel channel = connect(join.server(), join.authority());
         try {
             return EnrollmentGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(30, TimeUnit.SECONDS)
@@ -132,6 +127,38 @@ public final class ServerJoin {
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    /**
+     * Returns the content of the cluster's {@code master.key}. It works once per token.
+     *
+     * @param server {@code host:port} of the gRPC port of the server that granted the key to this token
+     * @throws JoinException if that server refuses or is unreachable
+     */
+    public static byte[] fetchMasterKey(String server, Path authority, String token) throws IOException {
+        ManagedChannel channel = connect(server, authority);
+        try {
+            return EnrollmentGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(30, TimeUnit.SECONDS)
+                    .fetchMasterKey(
+                            FetchMasterKeyRequest.newBuilder().setToken(token).build())
+                    .getKeyset()
+                    .toByteArray();
+        } catch (StatusRuntimeException e) {
+            throw new JoinException("the server refused: " + e.getStatus().getDescription(), e);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static ManagedChannel connect(String address, Path authority) throws IOException {
+        URI server = URI.create("grpc://" + address);
+        return NettyChannelBuilder.forAddress(server.getHost().replaceAll("[\\[\\]]", ""), server.getPort())
+                .sslContext(GrpcSslContexts.forClient()
+                        .trustManager(authority.toFile())
+                        .protocols("TLSv1.3")
+                        .build())
+                .build();
     }
 
     private static byte[] request(KeyPair pair) throws IOException, OperatorCreationException {

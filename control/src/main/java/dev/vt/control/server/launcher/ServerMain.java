@@ -198,6 +198,7 @@ public final class ServerMain {
                     return 0;
                 }
                 server.startGossip(raft.isPresent() ? config.addresses().grpc().getHost() : advertisedHost(config));
+                LocalApi.publish(dataDir.root(), LocalApi.Urls.of(config, server.httpPort()));
                 log.info("server ready http_port={}", server.httpPort());
                 while (!stop.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS) && !server.hasLeft()) {
                     Optional<String> failure = server.failure();

@@ -1,5 +1,6 @@
 /**
- * The {@code vt server} command: its configuration, the first start, and joining an existing cluster.
+ * The {@code vt server} command: its configuration, the first start, joining an existing cluster, and resetting an
+ * operator's password.
  */
 @NullMarked
 package dev.vt.control.server.launcher;

@@ -4,12 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.vt.api.proto.EnrollRequest;
 import dev.vt.api.proto.EnrollResponse;
 import dev.vt.api.proto.EnrollmentGrpc;
+import dev.vt.api.proto.FetchMasterKeyRequest;
+import dev.vt.api.proto.FetchMasterKeyResponse;
 import dev.vt.api.proto.RenewRequest;
 import dev.vt.api.proto.RenewResponse;
 import dev.vt.control.crypto.masterkey.MasterKeyProof;
 import dev.vt.control.fleet.enrollment.CertificateRenewer;
 import dev.vt.control.fleet.enrollment.Enroller;
 import dev.vt.control.fleet.enrollment.EnrollmentRequest;
+import dev.vt.control.fleet.enrollment.MasterKeyGrants;
 import dev.vt.control.fleet.node.OverlayAddresses;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -40,10 +43,13 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
 
     private final Enroller enroller;
     private final CertificateRenewer renewer;
+    private final MasterKeyGrants grants;
     private final EnrollmentForwarder forwarder;
     private final Semaphore slots = new Semaphore(MAX_CONCURRENT_CALLS);
 
-    EnrollmentService(Enroller enroller, CertificateRenewer renewer, EnrollmentForwarder forwarder) {
+    EnrollmentService(
+            Enroller enroller, CertificateRenewer renewer, MasterKeyGrants grants, EnrollmentForwarder forwarder) {
+        this.grants = grants;
         this.enroller = enroller;
         this.renewer = renewer;
         this.forwarder = forwarder;
@@ -90,6 +96,17 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
                                         request.getCsrDer().toByteArray(),
                                         request.getProof().toByteArray())
                                 .getEncoded()))
+                        .build());
+    }
+
+    @Override
+    public void fetchMasterKey(FetchMasterKeyRequest request, StreamObserver<FetchMasterKeyResponse> out) {
+        answer(
+                "master key request",
+                out,
+                () -> FetchMasterKeyResponse.newBuilder()
+                        .setKeyset(ByteString.copyFrom(
+                                grants.redeem(request.getToken(), PeerAuthenticator.enrollingAddress())))
                         .build());
     }
 

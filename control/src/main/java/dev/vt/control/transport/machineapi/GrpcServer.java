@@ -12,6 +12,7 @@ import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.fleet.enrollment.CertificateRenewer;
 import dev.vt.control.fleet.enrollment.Enroller;
+import dev.vt.control.fleet.enrollment.MasterKeyGrants;
 import dev.vt.control.fleet.lease.LeaseRenewals;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Nodes;
@@ -170,6 +171,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
             SslContext tls,
             Enroller enroller,
             CertificateRenewer renewer,
+            MasterKeyGrants grants,
             EnrollmentForwarder forwarder,
             List<ServerServiceDefinition> open,
             @Nullable ForServers forServers) {
@@ -188,7 +190,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
                         () -> stopped,
                         wiring.clock()))
                 .addServices(open)
-                .addService(new EnrollmentService(enroller, renewer, forwarder))
+                .addService(new EnrollmentService(enroller, renewer, grants, forwarder))
                 .addService(new NodePlaneService(
                         nodes,
                         wiring.execs(),

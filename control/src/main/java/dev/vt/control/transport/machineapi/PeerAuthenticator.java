@@ -21,6 +21,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -42,6 +43,8 @@ public final class PeerAuthenticator implements ServerInterceptor {
     private static final Context.Key<MemberIdentity> PEER = Context.key("vt-peer");
 
     private static final Context.Key<Boolean> PASSED_ON = Context.keyWithDefault("vt-passed-on", false);
+
+    private static final Context.Key<String> ADDRESS = Context.keyWithDefault("vt-address", "unknown");
 
     private static final Map<String, String> KIND_OF_SERVICE = Map.of(
             NodePlaneGrpc.SERVICE_NAME,
@@ -91,6 +94,11 @@ public final class PeerAuthenticator implements ServerInterceptor {
         return PASSED_ON.get();
     }
 
+    /** Returns the IP address of the caller of the enrollment service. */
+    static String enrollingAddress() {
+        return ADDRESS.get();
+    }
+
     @Override
     public <I, O> ServerCall.Listener<I> interceptCall(
             ServerCall<I, O> call, Metadata headers, ServerCallHandler<I, O> next) {
@@ -107,6 +115,9 @@ public final class PeerAuthenticator implements ServerInterceptor {
         if (service.equals(EnrollmentGrpc.SERVICE_NAME)) {
             Context context =
                     Context.current().withValue(PASSED_ON, headers.containsKey(EnrollmentForwarder.PASSED_ON));
+            if (call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress remote) {
+                context = context.withValue(ADDRESS, remote.getAddress().getHostAddress());
+            }
             return Contexts.interceptCall(context, call, headers, next);
         }
         String kind = KIND_OF_SERVICE.getOrDefault(service, "");

@@ -12,6 +12,7 @@ import dev.vt.control.testing.TestAuthenticator;
 import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
+import dev.vt.eventlog.AppendResult;
 import dev.vt.eventlog.EventFilter;
 import dev.vt.eventlog.EventJson;
 import dev.vt.kernel.ErrorCode;
@@ -30,6 +31,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -209,13 +211,13 @@ class RecoverOperatorTest {
     void aCodeThatCannotBeAuditedLetsNobodyIn() throws IOException {
         server.bootstrapped();
         code();
-        SystemMutations standby = new SystemMutations(
-                server.control().store(),
+        SystemMutations refusing = new SystemMutations(
+                _ -> new AppendResult.Rejected(0, "fence", Map.of()),
                 OptionalLong::empty,
                 Clock.systemUTC(),
                 Ids.uuidV7(Clock.systemUTC(), new SecureRandom()));
         RecoveryAudit audit =
-                new RecoveryAudit(server.control().store(), standby, server.dataDir(), Clock.systemUTC(), "srv_test");
+                new RecoveryAudit(server.control().store(), refusing, server.dataDir(), Clock.systemUTC(), "srv_test");
 
         assertThatThrownBy(() -> audit.record())
                 .isInstanceOfSatisfying(

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.vt.control.cluster.membership.ServerAddresses;
 import dev.vt.control.cluster.store.DataDir;
 import dev.vt.control.crypto.ca.ServerIdentity;
+import dev.vt.control.fleet.enrollment.MasterKeyGrants;
 import dev.vt.control.testing.RaftServers;
+import dev.vt.kernel.Json;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,5 +91,46 @@ class ServerJoinTest extends RaftServers {
                     .as("the first server's name is taken too")
                     .hasMessageContaining("name_taken");
         }
+    }
+
+    @Test
+    void aGrantedTokenFetchesTheMasterKeyOnceAndStillJoins() throws Exception {
+        Server first = founded("a");
+        Server follower = joined("b", first);
+        ServerConfig.Join join = invited("c", follower, directory.resolve("fetched.key"));
+        String secret = Files.readString(join.tokenFile());
+        assertThatThrownBy(() -> fetch(join, secret)).as("without a grant").hasMessageContaining("token_invalid");
+
+        MasterKeyGrants.grant(follower.dataDir, secret, Instant.now());
+        Files.write(join.masterKey(), fetch(join, secret));
+
+        assertThatThrownBy(() -> fetch(join, secret)).as("a second time").hasMessageContaining("token_invalid");
+        try (DataDir data = DataDir.open(directory.resolve("c"))) {
+            ServerJoin.join(data, join, ADDRESSES, "0");
+        }
+        MasterKeyGrants.grant(follower.dataDir, secret, Instant.now());
+        assertThatThrownBy(() -> fetch(join, secret)).as("a used token").hasMessageContaining("token_invalid");
+        assertThat(first.get("/v1/audit?action=enrollment_token.master_key").path("items"))
+                .singleElement()
+                .asString()
+                .contains("127.0.0.0/24");
+    }
+
+    @Test
+    void aNodesTokenFetchesNoMasterKeyEvenWithAGrant() throws Exception {
+        Server first = founded("a");
+        ServerConfig.Join join = invited("b", first, directory.resolve("unused.key"));
+        String secret = Json.parse(first.send(
+                                "POST", "/v1/enrollment-tokens", Json.object().put("kind", "node"))
+                        .body())
+                .path("secret")
+                .asText();
+        MasterKeyGrants.grant(first.dataDir, secret, Instant.now());
+
+        assertThatThrownBy(() -> fetch(join, secret)).hasMessageContaining("token_invalid");
+    }
+
+    private static byte[] fetch(ServerConfig.Join join, String secret) throws IOException {
+        return ServerJoin.fetchMasterKey(join.server(), join.authority(), secret);
     }
 }
