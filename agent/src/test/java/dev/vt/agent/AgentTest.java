@@ -207,7 +207,7 @@ class AgentTest {
         server.awaitStatus(ID, "ready");
         InstanceStatus failed = server.awaitStatus("inst_broken", "failed");
         assertThat(failed.getReasonCode()).isEqualTo("driver_start_failed");
-        assertThat(failed.getDetail()).isEqualTo("spec_invalid");
+        assertThat(failed.getDetail()).startsWith("spec_invalid: ");
     }
 
     @Test

@@ -1,37 +1,44 @@
 package dev.vt.agent.boot;
 
+import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec;
-import dev.vt.runtime.DriverFacts;
 import java.time.Duration;
 
-/** The timeouts for the steps of a boot. Emulated guests get longer ones. */
-public final class BootDeadlines {
-    private BootDeadlines() {}
+/**
+ * The timeouts for the steps of one boot. They do not depend on the accelerator, because a guest under KVM on a busy or
+ * nested host is as slow as an emulated one. They only detect a guest that hangs; a VM that exits ends its boot
+ * immediately.
+ *
+ * @param step the timeout of each step of a cold boot: the guest's hello, and the acceptance of its configuration
+ */
+public record BootDeadlines(Duration step) {
+    private static final Duration MIN_STEP = Duration.ofSeconds(90);
+    private static final Duration MAX_STEP = Duration.ofMinutes(5);
 
-    /** The timeout from VM start to the guest's hello. */
-    static Duration hello(DriverFacts facts) {
-        return of(facts, 5, 60);
+    /**
+     * A first boot gets three quarters of the start-up timeout, so that its failure is reported before the scheduler
+     * replaces the instance. Each further boot gets that much more. A task boots only once and gets the maximum.
+     *
+     * @param number of the boot, from 1
+     */
+    public static BootDeadlines of(WorkloadSpec workload, int number) {
+        if (RunOnce.appliesTo(workload)) {
+            return new BootDeadlines(MAX_STEP);
+        }
+        WorkloadSpec.Startup startup = workload.startup();
+        long first = Math.max(MIN_STEP.toSeconds(), startup == null ? 0 : startup.timeoutS() * 3L / 4);
+        return new BootDeadlines(Duration.ofSeconds(Math.min(first * number, MAX_STEP.toSeconds())));
     }
 
-    /** The timeout for the guest to accept its configuration. */
-    static Duration config(DriverFacts facts) {
-        return of(facts, 10, 60);
-    }
-
-    /** The timeout for each of hello and configuration when the guest is restored from a snapshot. */
-    static Duration restored(DriverFacts facts) {
-        return of(facts, 2, 10);
+    /** The timeout of each step for a guest that has already booted. It leaves time to fall back to a cold boot. */
+    Duration resumed() {
+        return step.dividedBy(3);
     }
 
     /** The timeout from accepted configuration to {@code started}. */
-    public static Duration started(DriverFacts facts, WorkloadSpec workload) {
-        long prestart = workload.process().prestart().stream()
+    public Duration started(WorkloadSpec workload) {
+        return step.plusSeconds(workload.process().prestart().stream()
                 .mapToLong(WorkloadSpec.Prestart::timeoutS)
-                .sum();
-        return of(facts, 10, 60).plusSeconds(prestart);
-    }
-
-    private static Duration of(DriverFacts facts, int seconds, int emulated) {
-        return Duration.ofSeconds(facts.accelerator().equals("tcg") ? emulated : seconds);
+                .sum());
     }
 }

@@ -4,7 +4,6 @@ import dev.vt.agent.boot.BootOutcome.PlatformFailure;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.rootfs.RootFilesystem;
 import dev.vt.runtime.BaseSnapshot;
-import dev.vt.runtime.DriverFacts;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmSpec;
@@ -33,22 +32,26 @@ import org.slf4j.LoggerFactory;
  */
 public final class BootJob {
     private static final Logger log = LoggerFactory.getLogger(BootJob.class);
-    private static final Duration REOPEN_DEADLINE = Duration.ofSeconds(10);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
     /** The details of {@code driver_start_failed} that a faulty kernel bundle can cause. */
-    private static final Set<String> BUNDLE_FAILURES = Set.of("kernel_bundle", "api", "handshake", "init_protocol");
+    private static final Set<String> BUNDLE_FAILURES =
+            Set.of("kernel_bundle", "api", "handshake", "hello_timeout", "guest_exited", "init_protocol");
     /**
      * Boots of smaller guests do not count for a bundle. They may be too small for any kernel, and a tenant must not be
      * able to trigger a rollback of the cluster's kernel.
      */
     private static final long MIN_COUNTED_MEMORY = 128L << 20;
 
+    /** The details of a lost channel whose other end, the VMM, has closed it. */
+    private static final Set<String> TRANSPORT_ENDED = Set.of("end_of_stream", "read", "write");
+
     private final BootResources host;
     private final WorkloadSpec spec;
     private final VmDriver driver;
     private final VmProvisioner machine;
     private final String bootId;
+    private final BootDeadlines deadlines;
     private final boolean reopen;
     private final Listener listener;
     private final AtomicBoolean cancelled = new AtomicBoolean();
@@ -68,12 +71,19 @@ public final class BootJob {
         GuestEvents events(BootJob job);
     }
 
-    public BootJob(BootResources host, WorkloadSpec spec, String bootId, boolean reopen, Listener listener) {
+    public BootJob(
+            BootResources host,
+            WorkloadSpec spec,
+            String bootId,
+            BootDeadlines deadlines,
+            boolean reopen,
+            Listener listener) {
         this.host = host;
         this.spec = spec;
         this.driver = host.driver(spec.instanceId(), spec);
         this.machine = new VmProvisioner(host, spec, driver, bootId);
         this.bootId = bootId;
+        this.deadlines = deadlines;
         this.reopen = reopen;
         this.listener = listener;
     }
@@ -202,13 +212,12 @@ public final class BootJob {
         if (secrets != null && secrets.versionId() != null) {
             host.secrets().prepare(id, secrets.versionId());
         }
-        DriverFacts facts = driver.selfTest();
         reached("rootfs");
         machine.takeMemory();
         List<VmSpec.Disk> disks = machine.disks(root, attachVolumes());
         Optional<StandbyVms.Standby> standby = standby();
         Optional<GuestChannel> taken =
-                standby.isPresent() ? fromStandby(standby.get(), disks, config, facts) : Optional.empty();
+                standby.isPresent() ? fromStandby(standby.get(), disks, config) : Optional.empty();
         if (taken.isPresent()) {
             return taken.get();
         }
@@ -217,7 +226,7 @@ public final class BootJob {
         VmSpec vm = machine.vmSpec(disks, nics);
         Optional<BaseSnapshot> snapshot = wantsSnapshot() ? host.snapshots().find(driver, vm) : Optional.empty();
         Optional<GuestChannel> restored =
-                snapshot.isPresent() ? restored(snapshot.get(), vm, config, facts) : Optional.empty();
+                snapshot.isPresent() ? restored(snapshot.get(), vm, config) : Optional.empty();
         if (restored.isPresent()) {
             return restored.get();
         }
@@ -234,9 +243,9 @@ public final class BootJob {
         host.gate().admit(id);
         driver.start(id);
         reached("vmm");
-        GuestChannel channel = open(BootDeadlines.hello(facts));
+        GuestChannel channel = open(deadlines.step());
         reached("hello");
-        configured(channel, config, BootDeadlines.config(facts));
+        configured(channel, config, deadlines.step());
         host.snapshots().booted(driver, vm, wantsSnapshot());
         return channel;
     }
@@ -286,12 +295,12 @@ public final class BootJob {
      * Restores the VM from a snapshot. On failure, removes the VM, logs and counts the failure, and returns empty so
      * that the caller boots cold.
      */
-    private Optional<GuestChannel> restored(BaseSnapshot snapshot, VmSpec vm, GuestConfig config, DriverFacts facts)
+    private Optional<GuestChannel> restored(BaseSnapshot snapshot, VmSpec vm, GuestConfig config)
             throws InterruptedException {
         try (BackgroundTask network = openNetwork(vm)) {
             driver.restore(snapshot, vm);
             network.await();
-            GuestChannel channel = resumeAndConfigure(snapshot, vm, config, facts);
+            GuestChannel channel = resumeAndConfigure(snapshot, vm, config);
             reached("restored");
             host.snapshots().restored(snapshot, vm.id());
             return Optional.of(channel);
@@ -304,8 +313,7 @@ public final class BootJob {
     }
 
     /** Like {@link #restored}, but takes over a standby VM. */
-    private Optional<GuestChannel> fromStandby(
-            StandbyVms.Standby standby, List<VmSpec.Disk> disks, GuestConfig config, DriverFacts facts)
+    private Optional<GuestChannel> fromStandby(StandbyVms.Standby standby, List<VmSpec.Disk> disks, GuestConfig config)
             throws InterruptedException {
         String id = spec.instanceId();
         boolean used = false;
@@ -317,7 +325,7 @@ public final class BootJob {
                             : host.network().takeOver(standby.id(), id, spec.network()));
             reached("devices");
             driver.takeStandby(standby.id(), vm);
-            GuestChannel channel = resumeAndConfigure(standby.snapshot(), vm, config, facts);
+            GuestChannel channel = resumeAndConfigure(standby.snapshot(), vm, config);
             reached("standby");
             host.standbys().used(standby, id);
             used = true;
@@ -349,9 +357,9 @@ public final class BootJob {
     }
 
     /** Resumes a restored VM and gives its guest the instance's identity and configuration. */
-    private GuestChannel resumeAndConfigure(BaseSnapshot snapshot, VmSpec vm, GuestConfig config, DriverFacts facts)
+    private GuestChannel resumeAndConfigure(BaseSnapshot snapshot, VmSpec vm, GuestConfig config)
             throws IOException, InterruptedException {
-        Duration deadline = BootDeadlines.restored(facts);
+        Duration deadline = deadlines.resumed();
         TentativeEvents events = new TentativeEvents(listener.events(this));
         host.gate().admit(vm.id());
         driver.resume(vm.id());
@@ -374,7 +382,7 @@ public final class BootJob {
         if (machine.firmware().isPresent()) {
             return new FirmwareGuest(driver, spec.instanceId(), bootId, listener.events(this));
         }
-        GuestChannel channel = open(REOPEN_DEADLINE);
+        GuestChannel channel = open(deadlines.resumed());
         if (channel.hello().configured()) {
             return channel;
         }
@@ -386,7 +394,7 @@ public final class BootJob {
             }
             GuestConfig config = GuestConfigs.of(
                     spec, root, host.scratch().kind(), spec.lifecycle().stopGraceS());
-            return configured(channel, config, REOPEN_DEADLINE);
+            return configured(channel, config, deadlines.resumed());
         } catch (BootException | SecretsUnavailableException | InterruptedException e) {
             channel.close();
             throw e;
@@ -418,7 +426,9 @@ public final class BootJob {
         return switch (e.kind()) {
             case INIT_PROTOCOL -> "init_protocol";
             case CONFIG_INVALID -> "config_invalid";
-            case HANDSHAKE, VIOLATION, LOST, STREAM_RESET, CLOSED -> "handshake";
+            case HANDSHAKE -> e.detail();
+            case LOST -> TRANSPORT_ENDED.contains(e.detail()) ? "guest_exited" : "handshake";
+            case VIOLATION, STREAM_RESET, CLOSED -> "handshake";
         };
     }
 }

@@ -25,7 +25,7 @@ public sealed interface BootOutcome {
 
     /** Returns a one-line description for users. */
     default String describe() {
-        return reason() + (detail().isEmpty() ? "" : " (" + detail() + ")");
+        return reason() + (detail().isEmpty() ? "" : " (" + StartFailures.explain(reason(), detail()) + ")");
     }
 
     /** Returns whether the node may retry automatically. */

@@ -130,7 +130,7 @@ final class BootLifecycle {
         if (!known.phase().isPaused()) {
             link.reopenNow(now());
         }
-        startedBy = now().plus(BootDeadlines.started(driver().selfTest(), known.workload()));
+        startedBy = now().plus(deadlines().started(known.workload()));
         if (known.phase().isRunning()) {
             // The previous agent process may have exited before it notified the volumes.
             node.host().volumes().started(id);
@@ -139,7 +139,12 @@ final class BootLifecycle {
     }
 
     private BootJob newJob(String bootId, boolean reopen) {
-        return new BootJob(node.host(), state.record().workload(), bootId, reopen, listener);
+        return new BootJob(node.host(), state.record().workload(), bootId, deadlines(), reopen, listener);
+    }
+
+    private BootDeadlines deadlines() {
+        InstanceRecord known = state.record();
+        return BootDeadlines.of(known.workload(), known.requireBoot().number());
     }
 
     void onMarked(InstanceMessage.Marked marked) {
@@ -158,8 +163,7 @@ final class BootLifecycle {
     void onBooted(BootJob by, GuestChannel channel) {
         if (by == job) {
             job = null;
-            startedBy = now().plus(BootDeadlines.started(
-                    driver().selfTest(), state.record().workload()));
+            startedBy = now().plus(deadlines().started(state.record().workload()));
             watch(by.bootId());
         } else if (link.isReopenedBy(by)) {
             log.info("channel reopened instance={} boot={}", id, by.bootId());

@@ -1,5 +1,6 @@
 package dev.vt.agent.instance;
 
+import dev.vt.runtime.Timeouts;
 import dev.vt.agent.actor.Mailbox;
 import dev.vt.agent.boot.BootJob;
 import dev.vt.agent.boot.BootOutcome;
@@ -33,9 +34,12 @@ final class InstanceActor {
     /** The time that edges need to learn that an instance is draining, unless its assignment sets another. */
     private static final Duration EDGES_NOTICE = Duration.ofSeconds(2);
 
-    private static final Duration STOP_MARGIN = Duration.ofSeconds(2);
-    private static final Duration LAST_STATUS = Duration.ofSeconds(1);
-    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
+    /** After the grace period, the guest still has to kill the workload and unmount its volumes. */
+    private static final Duration STOP_MARGIN = Duration.ofSeconds(10);
+
+    private static final Duration LAST_STATUS = Duration.ofSeconds(10);
+    /** The actor replies only after the VMM has, and a pause whose reply is missed would not be ended by its caller. */
+    private static final Duration REPLY_TIMEOUT = Timeouts.VMM.plus(Timeouts.EXIT);
     /**
      * Boot marks of a live-migrated VM. Its boot on this node starts at the moment that it was paused on the source.
      */

@@ -3,6 +3,7 @@ package dev.vt.agent.instance;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.vt.agent.boot.StartFailures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,25 +27,21 @@ public record ReportedStatus(
         RestartHistory history = record.history();
         BootRecord boot = record.boot();
         String bootId = boot == null ? "" : boot.bootId();
+        String detail = StartFailures.explain(history.reason(), history.detail());
         return switch (record.phase()) {
             case ALLOCATED, PREPARING, BOOTING, STARTING, BACKOFF ->
-                new ReportedStatus(
-                        "booting", history.reason(), history.detail(), bootId, history.restarts(), history.exitCode());
+                new ReportedStatus("booting", history.reason(), detail, bootId, history.restarts(), history.exitCode());
             case READY -> new ReportedStatus("ready", "", "", bootId, history.restarts(), null);
             case PAUSED, MOVING -> new ReportedStatus("paused", "", "", bootId, history.restarts(), null);
-            case UNREADY ->
-                new ReportedStatus("booting", history.reason(), history.detail(), bootId, history.restarts(), null);
+            case UNREADY -> new ReportedStatus("booting", history.reason(), detail, bootId, history.restarts(), null);
             case DRAINING, STOPPING ->
                 boot != null && boot.restart()
-                        ? new ReportedStatus(
-                                "booting", history.reason(), history.detail(), bootId, history.restarts(), null)
+                        ? new ReportedStatus("booting", history.reason(), detail, bootId, history.restarts(), null)
                         : new ReportedStatus("draining", "", "", bootId, history.restarts(), null);
             case STOPPED ->
-                new ReportedStatus(
-                        "stopped", history.reason(), history.detail(), bootId, history.restarts(), history.exitCode());
+                new ReportedStatus("stopped", history.reason(), detail, bootId, history.restarts(), history.exitCode());
             case FAILED ->
-                new ReportedStatus(
-                        "failed", history.reason(), history.detail(), bootId, history.restarts(), history.exitCode());
+                new ReportedStatus("failed", history.reason(), detail, bootId, history.restarts(), history.exitCode());
         };
     }
 }

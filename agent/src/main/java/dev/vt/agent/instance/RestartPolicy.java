@@ -3,6 +3,7 @@ package dev.vt.agent.instance;
 import dev.vt.agent.boot.BootOutcome;
 import dev.vt.agent.boot.BootOutcome.Exited;
 import dev.vt.agent.boot.BootOutcome.PlatformFailure;
+import dev.vt.agent.boot.StartFailures;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec.Lifecycle;
 import java.time.Duration;
@@ -79,9 +80,10 @@ final class RestartPolicy {
                 .toList();
         history = history.withEnds(ends, exponent + 1);
         if (ends.size() >= CRASH_LOOP_ENDS) {
-            // A failed pull leaves no log lines, so its cause and fix must stay in the status.
+            // A failed pull or boot leaves no output of the process, so its cause and fix must stay in the status.
             String detail = outcome.reason().equals("image_pull_failed")
-                    ? outcome.reason() + ": " + outcome.detail()
+                            || outcome.reason().equals(StartFailures.REASON)
+                    ? outcome.reason() + ": " + StartFailures.explain(outcome.reason(), outcome.detail())
                     : outcome.reason();
             return new Decision.Fail(history.withNextAttempt(now.plus(MAX_DELAY)), "crash_loop_backoff", detail);
         }

@@ -5,6 +5,7 @@ import dev.vt.agent.instance.InstanceStore;
 import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.network.TapNetwork;
 import dev.vt.agent.secret.SecretVersions;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDrivers;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class VmShutdown {
     private static final Logger log = LoggerFactory.getLogger(VmShutdown.class);
-    private static final Duration HELLO = Duration.ofSeconds(5);
+    private static final Duration HELLO = Duration.ofSeconds(15);
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     private VmShutdown() {}
@@ -86,6 +87,6 @@ public final class VmShutdown {
             log.info("guest does not respond, pressing the power button vm={}", vm.id());
             driver.pressPowerButton(vm.id());
         }
-        driver.awaitExit(vm.id(), GRACE.plusSeconds(2));
+        driver.awaitExit(vm.id(), GRACE.plus(Timeouts.EXIT));
     }
 }

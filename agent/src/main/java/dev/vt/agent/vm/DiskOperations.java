@@ -64,9 +64,9 @@ final class DiskOperations {
     /** The number of attempts for a transfer. Each uses a new connection, possibly through another server. */
     private static final int MAX_ATTEMPTS = 5;
 
-    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(45);
     /** How long the source waits for the servers to decide the result of a migration. */
-    private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(60);
 
     /** Limited because a copy saturates the node's disk. */
     private static final int MAX_CONCURRENT = 2;

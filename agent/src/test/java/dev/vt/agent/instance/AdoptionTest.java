@@ -96,7 +96,7 @@ class AdoptionTest extends SimulatedInstances {
         awaitPhase(Phase.STOPPING);
         replaceAgent();
         awaitPhase(Phase.STOPPING);
-        timeline.advance(Duration.ofSeconds(8));
+        timeline.advance(Duration.ofSeconds(16));
         awaitPhase(Phase.STOPPED);
         assertThat(host.vmCount()).isZero();
     }

@@ -146,7 +146,7 @@ class InstanceActorTest extends SimulatedInstances {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.FAILED);
         assertThat(newest().status().reason()).isEqualTo("driver_start_failed");
-        assertThat(newest().status().detail()).isEqualTo("config_invalid");
+        assertThat(newest().status().detail()).startsWith("config_invalid: ");
         timeline.advance(Duration.ofHours(1));
         assertThat(script.count("create", ID)).isEqualTo(1);
         script.guests(id -> GuestScript.healthy());
@@ -190,10 +190,22 @@ class InstanceActorTest extends SimulatedInstances {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.BOOTING);
         Await.until("configured", () -> instances.views().getFirst().phase() == Phase.BOOTING && channelOpen());
-        timeline.advance(Duration.ofSeconds(11));
+        timeline.advance(Duration.ofSeconds(89));
+        assertThat(host.vmCount()).isEqualTo(1);
+        timeline.advance(Duration.ofSeconds(2));
         awaitPhase(Phase.BACKOFF);
-        assertThat(newest().status().detail()).isEqualTo("boot_timeout");
+        assertThat(newest().status().detail()).startsWith("boot_timeout: the guest booted, but");
         assertThat(host.vmCount()).isZero();
+    }
+
+    @Test
+    void aVmmThatDiesBeforeHelloEndsTheBootWithoutWaitingForItsDeadline() {
+        script.guests(id -> GuestScript.healthy().silent());
+        instances.desire(Workloads.of(ID).running(1));
+        Await.until("waiting for the guest", () -> script.count("control", ID) == 1);
+        host.crash(ID);
+        awaitPhase(Phase.BACKOFF);
+        assertThat(newest().status().detail()).startsWith("guest_exited: the VM exited while it was booting");
     }
 
     @Test
@@ -202,7 +214,7 @@ class InstanceActorTest extends SimulatedInstances {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.BACKOFF);
         assertThat(newest().status().reason()).isEqualTo("driver_start_failed");
-        assertThat(newest().status().detail()).isEqualTo("api");
+        assertThat(newest().status().detail()).startsWith("api: the VMM did not start");
         timeline.advance(Duration.ofSeconds(3));
         awaitPhase(Phase.STARTING);
     }
@@ -313,7 +325,7 @@ class InstanceActorTest extends SimulatedInstances {
         awaitPhase(Phase.STARTING);
         instances.desire(Workloads.of(ID).desired(2, DesiredState.STOPPED));
         awaitPhase(Phase.STOPPING);
-        timeline.advance(Duration.ofSeconds(6));
+        timeline.advance(Duration.ofSeconds(14));
         assertThat(host.vmCount()).isEqualTo(1);
         timeline.advance(Duration.ofSeconds(2));
         awaitPhase(Phase.STOPPED);

@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChannelException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** The detail of a {@code HANDSHAKE} failure if no HELLO arrived in time. */
+    public static final String HELLO_TIMEOUT = "hello_timeout";
+
     /** The category of the failure. */
     public enum Kind {
         /** No HELLO arrived before the deadline, or it named another instance or boot. */
@@ -16,7 +19,7 @@ public final class ChannelException extends RuntimeException {
         CONFIG_INVALID,
         /** The guest violated the protocol. */
         VIOLATION,
-        /** The transport ended or failed, or three pings stayed unanswered. */
+        /** The transport ended or failed, or pings stayed unanswered. */
         LOST,
         /** The peer refused or reset this stream; {@link #detail} has the reason. */
         STREAM_RESET,

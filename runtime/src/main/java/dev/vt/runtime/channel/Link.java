@@ -34,9 +34,11 @@ final class Link {
     private static final int CONTROL_FRAMES = 4096;
     private static final int RESYNCS = 5;
     private static final Duration RESYNC_WINDOW = Duration.ofMinutes(1);
-    private static final Duration SYNC_RETRY = Duration.ofSeconds(5);
+    private static final Duration FIRST_SYNC_RETRY = Duration.ofSeconds(5);
+    private static final Duration MAX_SYNC_RETRY = Duration.ofSeconds(40);
     private static final Duration READ_DRAIN_TIMEOUT = Duration.ofSeconds(3);
-    private static final int PINGS_MISSED = 3;
+    /** Two minutes: the loss of the channel ends exec sessions, and a starved guest is still alive. */
+    static final int PINGS_MISSED = 12;
     /** The limit on garbage before a HELLO. A truncated frame leaves less than 64 KiB. */
     private static final int MAX_GARBAGE = 1 << 20;
 
@@ -77,7 +79,7 @@ final class Link {
 
     /**
      * @param epoch of this host process, for the guest's log
-     * @param pingPeriod after the third unanswered ping the link is lost
+     * @param pingPeriod after {@link #PINGS_MISSED} unanswered pings the link is lost
      */
     Link(ByteChannelPair transport, GuestHandshake greeting, long epoch, Duration pingPeriod) {
         this.transport = transport;
@@ -105,11 +107,14 @@ final class Link {
         lock.lock();
         try {
             long left = deadline.toNanos();
-            long untilRetry = SYNC_RETRY.toNanos();
+            long retry = FIRST_SYNC_RETRY.toNanos();
+            long untilRetry = retry;
             while (state == State.GREETING) {
                 if (left <= 0) {
                     throw new ChannelException(
-                            ChannelException.Kind.HANDSHAKE, "handshake", "no HELLO within " + deadline);
+                            ChannelException.Kind.HANDSHAKE,
+                            ChannelException.HELLO_TIMEOUT,
+                            "the guest did not answer within " + deadline.toSeconds() + " s");
                 }
                 long step = Math.min(left, untilRetry);
                 long after = changed.awaitNanos(step);
@@ -120,7 +125,9 @@ final class Link {
                     if (control.isEmpty()) {
                         sendSync();
                     }
-                    untilRetry = SYNC_RETRY.toNanos();
+                    // Only the answer to the latest SYNC counts, so a fixed interval would lock out a slower guest.
+                    retry = Math.min(2 * retry, MAX_SYNC_RETRY.toNanos());
+                    untilRetry = retry;
                 }
             }
             requireAlive();

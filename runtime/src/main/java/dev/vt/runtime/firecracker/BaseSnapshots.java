@@ -2,6 +2,7 @@ package dev.vt.runtime.firecracker;
 
 import dev.vt.kernel.Digests;
 import dev.vt.runtime.BaseSnapshot;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmSnapshot;
@@ -22,7 +23,6 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,7 +53,6 @@ final class BaseSnapshots {
     private static final long MAX_MEMORY = 1L << 30;
     private static final int LOW_CPU_WEIGHT = 10;
     private static final int PLACEHOLDER_BYTES = 4096;
-    private static final Duration SETTLE = Duration.ofSeconds(10);
 
     private final Path directory;
     private final FirecrackerDriver driver;
@@ -156,18 +155,13 @@ final class BaseSnapshots {
             driver.createTemplate(machine);
             driver.start(id);
             try (GuestChannel channel = GuestChannel.open(
-                    driver.control(id),
-                    id,
-                    machine.bootId(),
-                    0,
-                    FirecrackerSelfTest.HELLO,
-                    new NoGuestEvents("no_workload"))) {
+                    driver.control(id), id, machine.bootId(), 0, Timeouts.GUEST, new NoGuestEvents("no_workload"))) {
                 if (!channel.hello().template()) {
                     throw new VmDriverException(
                             Kind.UNSUPPORTED, "snapshot", "the kernel bundle's init does not support templates", null);
                 }
                 // The reply proves that init has processed WELCOME.
-                channel.initLog(SETTLE);
+                channel.initLog(Timeouts.GUEST);
             }
             return driver.snapshot(id, VmSnapshot.Contents.FULL, target);
         } finally {
@@ -187,7 +181,7 @@ final class BaseSnapshots {
                             saved.guestId(),
                             saved.guestBootId(),
                             0,
-                            FirecrackerSelfTest.HELLO,
+                            Timeouts.GUEST,
                             new NoGuestEvents("no_workload"))
                     .close();
         } finally {

@@ -7,6 +7,7 @@ import dev.vt.runtime.DriverFacts;
 import dev.vt.runtime.KernelBundle;
 import dev.vt.runtime.SavedVm;
 import dev.vt.runtime.SnapshotWriter;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
@@ -50,10 +51,8 @@ public final class FirecrackerDriver implements VmDriver {
     private static final String STATE = "state";
 
     private static final Logger log = LoggerFactory.getLogger(FirecrackerDriver.class);
-    private static final Duration API_UP = Duration.ofSeconds(20);
-    private static final Duration CALL = Duration.ofSeconds(5);
     /** The timeout of calls that write or map all of a guest's memory. */
-    private static final Duration SNAPSHOT = Duration.ofSeconds(60);
+    private static final Duration SNAPSHOT = Duration.ofMinutes(5);
 
     private static final Duration DRAIN_PERIOD = Duration.ofMillis(250);
     /** A marker file written after all configuration calls have succeeded. An adopted VMM without it is killed. */
@@ -243,7 +242,7 @@ public final class FirecrackerDriver implements VmDriver {
             vms.put(id, vm);
             vm.attach();
             for (ApiRequest call : calls) {
-                vm.call(call, call.path().equals("/snapshot/load") ? SNAPSHOT : CALL);
+                vm.call(call, call.path().equals("/snapshot/load") ? SNAPSHOT : Timeouts.VMM);
             }
             vm.observePhase();
             Files.createFile(files.run(id).resolve(COMPLETE));
@@ -267,10 +266,10 @@ public final class FirecrackerDriver implements VmDriver {
 
     private void awaitApi(String id, Process child) throws IOException, InterruptedException {
         ApiClient api = new ApiClient(files.run(id).resolve(FirecrackerVm.API_SOCKET));
-        long deadline = System.nanoTime() + API_UP.toNanos();
+        long deadline = System.nanoTime() + Timeouts.VMM.toNanos();
         while (true) {
             try {
-                api.send(ApiRequest.get("/"), CALL);
+                api.send(ApiRequest.get("/"), Timeouts.VMM);
                 return;
             } catch (ApiException e) {
                 throw e;
@@ -376,7 +375,7 @@ public final class FirecrackerDriver implements VmDriver {
         requirePhase(vm, Phase.RUNNING, Phase.PAUSED);
         try {
             DiskCopy.grow(vm.spec().disks().get(disk).path(), bytes);
-            vm.call(MachineRequests.repoint(disk), CALL);
+            vm.call(MachineRequests.repoint(disk), Timeouts.VMM);
         } catch (IOException e) {
             throw new VmDriverException(Kind.TRANSIENT, "device", "the disk could not be resized", e);
         }

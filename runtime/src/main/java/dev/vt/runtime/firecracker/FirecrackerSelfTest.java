@@ -3,6 +3,7 @@ package dev.vt.runtime.firecracker;
 import dev.vt.kernel.Digests;
 import dev.vt.runtime.Capability;
 import dev.vt.runtime.DriverFacts;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmSpec;
@@ -16,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,6 @@ final class FirecrackerSelfTest {
     static final long OVERHEAD_BYTES = 64L << 20;
 
     static final String ID_PREFIX = "selftest-";
-    static final Duration HELLO = Duration.ofSeconds(10);
 
     private static final Logger log = LoggerFactory.getLogger(FirecrackerSelfTest.class);
     private static final long PROBE_MEMORY = 128L << 20;
@@ -153,7 +152,7 @@ final class FirecrackerSelfTest {
         try {
             driver.create(spec, binaries, false);
             driver.start(id);
-            GuestChannel.open(driver.control(id), id, bootId, 1, HELLO, new NoGuestEvents("no_workload"))
+            GuestChannel.open(driver.control(id), id, bootId, 1, Timeouts.GUEST, new NoGuestEvents("no_workload"))
                     .close();
             return "";
         } catch (VmDriverException | ChannelException | IOException e) {

@@ -2,6 +2,7 @@ package dev.vt.runtime.firecracker;
 
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.SavedVm;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.UnixChannel;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState;
@@ -33,7 +34,6 @@ final class FirecrackerVm {
 
     private static final Logger log = LoggerFactory.getLogger(FirecrackerVm.class);
     private static final String CONTROL_SOCKET = "v/ctl_5161";
-    private static final Duration API_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
 
     private final SavedVm saved;
@@ -83,7 +83,7 @@ final class FirecrackerVm {
 
     /** Reads the phase from the VMM. */
     void observePhase() throws IOException {
-        String state = api.send(ApiRequest.get("/"), API_TIMEOUT).path("state").asText();
+        String state = api.send(ApiRequest.get("/"), Timeouts.VMM).path("state").asText();
         synchronized (this) {
             if (phase != Phase.STOPPED) {
                 phase = switch (state) {
@@ -140,7 +140,7 @@ final class FirecrackerVm {
         }
         if (!awaitGone(END_TIMEOUT)) {
             keeper.ifPresent(ProcessIdentity::kill);
-            awaitGone(END_TIMEOUT);
+            awaitGone(Timeouts.EXIT);
         }
         stopped("ended_by_itself");
     }
@@ -152,7 +152,7 @@ final class FirecrackerVm {
 
     /** Sends a request that changes the VM's phase. */
     void change(ApiRequest request, Phase after) throws IOException {
-        api.send(request, API_TIMEOUT);
+        api.send(request, Timeouts.VMM);
         synchronized (this) {
             if (phase != Phase.STOPPED) {
                 phase = after;
@@ -233,7 +233,7 @@ final class FirecrackerVm {
             ending = true;
         }
         keeper.ifPresent(ProcessIdentity::kill);
-        awaitGone(END_TIMEOUT);
+        awaitGone(Timeouts.EXIT);
         stopped("killed");
     }
 

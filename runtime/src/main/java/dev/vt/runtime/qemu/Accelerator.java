@@ -1,22 +1,19 @@
 package dev.vt.runtime.qemu;
 
 import dev.vt.runtime.VmSpec;
-import java.time.Duration;
 
 /** The QEMU accelerator: hardware virtualisation or software emulation. */
 enum Accelerator {
-    KVM("kvm", "kvm", Duration.ofSeconds(10)),
+    KVM("kvm", "kvm"),
     /** The translation cache is bounded: its default grows to an eighth of the host's memory. */
-    TCG("tcg", "tcg,tb-size=64", Duration.ofSeconds(60));
+    TCG("tcg", "tcg,tb-size=64");
 
     private final String word;
     private final String option;
-    private final Duration helloDeadline;
 
-    Accelerator(String word, String option, Duration helloDeadline) {
+    Accelerator(String word, String option) {
         this.word = word;
         this.option = option;
-        this.helloDeadline = helloDeadline;
     }
 
     /** As published in {@link dev.vt.runtime.DriverFacts#accelerator()}. */
@@ -41,10 +38,5 @@ enum Accelerator {
     long memoryBytes(long guestBytes) {
         long bytes = Math.max(guestBytes, VmSpec.MIN_MACHINE_MEMORY);
         return this == TCG && bytes % (256 << 10) == 0 ? bytes + (8 << 10) : bytes;
-    }
-
-    /** Returns the time limit from boot to the guest's HELLO. */
-    Duration helloDeadline() {
-        return helloDeadline;
     }
 }

@@ -6,12 +6,12 @@ import dev.vt.kernel.Json;
 import dev.vt.os.DescriptorSocket;
 import dev.vt.os.DiskFile;
 import dev.vt.os.ErrnoException;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmSpec;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -21,8 +21,6 @@ import java.util.concurrent.FutureTask;
  * descriptor must be sent together with the command that accepts it.
  */
 final class DiskDescriptors {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
-
     private final String vmId;
     private final Path directory;
 
@@ -57,7 +55,8 @@ final class DiskDescriptors {
     }
 
     private void handNow(Map<Integer, VmSpec.Disk> disks) throws ErrnoException, IOException {
-        try (DescriptorSocket monitor = new DescriptorSocket(directory.resolve(QemuCommand.FILES_SOCKET), TIMEOUT)) {
+        try (DescriptorSocket monitor =
+                new DescriptorSocket(directory.resolve(QemuCommand.FILES_SOCKET), Timeouts.VMM)) {
             monitor.readLine(); // the greeting
             monitor.send(Json.object().put("execute", "qmp_capabilities").toString());
             answer(monitor);

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  */
 final class DiskHotplug {
     private static final Logger log = LoggerFactory.getLogger(DiskHotplug.class);
-    /** A guest's kernel responds to an eject promptly or not at all. */
-    private static final Duration RELEASE = Duration.ofSeconds(10);
+    /** A guest may never respond to an eject, so this wait is shorter than those for the VMM. */
+    private static final Duration RELEASE = Duration.ofSeconds(30);
 
     private static final int POLL_MS = 20;
 

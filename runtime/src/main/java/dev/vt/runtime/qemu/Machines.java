@@ -1,6 +1,7 @@
 package dev.vt.runtime.qemu;
 
 import dev.vt.runtime.SavedVm;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmFiles;
@@ -11,7 +12,6 @@ import dev.vt.runtime.host.ProcessIdentity;
 import dev.vt.runtime.qemu.VmProcesses.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +22,6 @@ import org.slf4j.LoggerFactory;
 /** Starts, adopts and removes QEMU processes. Thread-safe, with one call per VM at a time. */
 final class Machines {
     private static final Logger log = LoggerFactory.getLogger(Machines.class);
-    private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(2);
 
     private final VmProcesses processes;
     private final VmFiles files;
@@ -99,10 +97,10 @@ final class Machines {
     }
 
     private void connect(QemuVm vm) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + MONITOR_TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + Timeouts.VMM.toNanos();
         while (true) {
             try {
-                vm.connect(MONITOR_TIMEOUT);
+                vm.connect(Timeouts.VMM);
                 return;
             } catch (IOException e) {
                 if (System.nanoTime() > deadline
@@ -147,7 +145,7 @@ final class Machines {
             return;
         }
         try {
-            vm.adopt(MONITOR_TIMEOUT);
+            vm.adopt(Timeouts.VMM);
             vm.seal(); // the previous agent may have crashed before sealing it
             endAbandonedMigration(vm);
             log.info("vm adopted vm={} boot={} phase={}", id, saved.spec().bootId(), vm.phase());
@@ -157,7 +155,7 @@ final class Machines {
                     id,
                     saved.spec().bootId(),
                     e);
-            vm.kill(KILL_TIMEOUT);
+            vm.kill(Timeouts.EXIT);
         }
     }
 
@@ -177,7 +175,7 @@ final class Machines {
     }
 
     void kill(String id) {
-        find(id).ifPresent(vm -> vm.kill(KILL_TIMEOUT));
+        find(id).ifPresent(vm -> vm.kill(Timeouts.EXIT));
     }
 
     void remove(String id) {
@@ -189,7 +187,7 @@ final class Machines {
     void removeMachine(String id) {
         QemuVm vm = vms.get(id);
         if (vm != null) {
-            vm.kill(KILL_TIMEOUT);
+            vm.kill(Timeouts.EXIT);
         } else {
             files.process(id).ifPresent(ProcessIdentity::kill);
         }

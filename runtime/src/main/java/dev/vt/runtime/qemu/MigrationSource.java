@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.Migration;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState.Phase;
 import java.io.IOException;
@@ -19,8 +20,9 @@ import org.slf4j.LoggerFactory;
  */
 final class MigrationSource {
     private static final Logger log = LoggerFactory.getLogger(MigrationSource.class);
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration CONFIRMATION = Duration.ofSeconds(10);
+    /** The guest is paused during this wait, so a target that has lost power must not take long to give up on. */
+    private static final Duration CONFIRMATION = Duration.ofSeconds(60);
+
     private static final int POLL_MS = 5;
     /**
      * The downtime limit. QEMU switches over as soon as it estimates that the remaining pages fit into it. For a guest
@@ -69,7 +71,7 @@ final class MigrationSource {
         long begin = System.nanoTime();
         try {
             tunnel.sendMessage(Json.object().put("machine", machine));
-            MigrationTarget.require(tunnel.await(ANSWER_TIMEOUT), "ready");
+            MigrationTarget.require(tunnel.await(Timeouts.VMM), "ready");
             tunnel.offer(MigrationTunnel.Service.DISKS);
             tunnel.offer(MigrationTunnel.Service.MEMORY);
             prepare(true);
@@ -168,7 +170,7 @@ final class MigrationSource {
                         e);
             }
         }
-        long deadline = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + Timeouts.VMM.toNanos();
         while (!vm.execute("query-block-jobs", Json.object()).isEmpty()) {
             if (System.nanoTime() > deadline) {
                 throw new IOException("timed out waiting for a disk mirror to end");
@@ -213,7 +215,7 @@ final class MigrationSource {
         boolean interrupted = Thread.interrupted();
         try {
             vm.execute("migrate_cancel", Json.object());
-            long deadline = System.nanoTime() + CONFIRMATION.toNanos();
+            long deadline = System.nanoTime() + Timeouts.VMM.toNanos();
             while (isSending() && System.nanoTime() < deadline) {
                 Thread.sleep(POLL_MS);
             }

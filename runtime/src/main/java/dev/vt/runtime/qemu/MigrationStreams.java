@@ -3,6 +3,7 @@ package dev.vt.runtime.qemu;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.Migration;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmSpec;
@@ -23,12 +24,6 @@ import org.slf4j.LoggerFactory;
 /** Saves, restores and migrates VMs with QEMU's migration stream. Thread-safe, with one call per VM at a time. */
 final class MigrationStreams {
     private static final Logger log = LoggerFactory.getLogger(MigrationStreams.class);
-    private static final Duration LAST_BYTES = Duration.ofSeconds(10);
-    private static final Duration RESTORE_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration SAVE_TIMEOUT = Duration.ofSeconds(60);
-    /** The slowest expected rate of saving or restoring memory, on a busy host. */
-    private static final long MIN_BYTES_PER_SECOND = 50L << 20;
-
     private static final String SAVE_SOCKET = "save";
 
     private final Machines machines;
@@ -48,7 +43,7 @@ final class MigrationStreams {
      */
     <T> T save(String vmId, Sink<T> sink) throws IOException, InterruptedException {
         QemuVm vm = machines.require(vmId);
-        Duration timeout = SAVE_TIMEOUT.plusSeconds(vm.spec().memoryBytes() / MIN_BYTES_PER_SECOND);
+        Duration timeout = Timeouts.memoryCopy(vm.spec().memoryBytes());
         try (ServerSocketChannel socket = StateFiles.listen(
                 machines.run(vmId).resolve(SAVE_SOCKET), vm.saved().uid())) {
             FutureTask<T> received = new FutureTask<>(() -> {
@@ -58,7 +53,7 @@ final class MigrationStreams {
             });
             Thread.ofVirtual().name("save " + vmId).start(received);
             vm.save(SAVE_SOCKET, timeout);
-            return received.get(LAST_BYTES.toMillis(), TimeUnit.MILLISECONDS);
+            return received.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IOException("the VM's state could not be stored", e.getCause());
         } catch (TimeoutException e) {
@@ -70,7 +65,7 @@ final class MigrationStreams {
     void restore(VmSpec spec, Accelerator accelerator, Machine machine) {
         try {
             QemuVm vm = machines.launch(spec, accelerator, machine);
-            vm.awaitRestored(RESTORE_TIMEOUT.plusSeconds(spec.memoryBytes() / MIN_BYTES_PER_SECOND));
+            vm.awaitRestored(Timeouts.memoryCopy(spec.memoryBytes()));
             if (machine.argv().contains(QemuCommand.STATE_URI)) {
                 // An open descriptor would retain the disk space of a deleted snapshot.
                 vm.execute("remove-fd", Json.object().put("fdset-id", QemuCommand.STATE_SET));

@@ -3,13 +3,12 @@ package dev.vt.runtime.qemu;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmState.Phase;
 import java.io.IOException;
-import java.time.Duration;
 
 /** The receiving side of a live migration; see {@link MigrationSource}. */
 final class MigrationTarget {
-    private static final Duration GREETING = Duration.ofSeconds(60);
     private static final int POLL_MS = 2;
 
     private final QemuVm vm;
@@ -23,7 +22,7 @@ final class MigrationTarget {
 
     /** Waits for the source's first message, and refuses a VM from an incompatible machine. */
     static void expect(MigrationTunnel tunnel, TemplateShape shape) throws IOException, InterruptedException {
-        if (!shape.accepts(tunnel.await(GREETING).path("machine").asText())) {
+        if (!shape.accepts(tunnel.await(Timeouts.VMM).path("machine").asText())) {
             tunnel.sendMessage(Json.object().put("state", "other_machine"));
             throw new IOException(
                     "the source machine is incompatible: its CPU, QEMU major or minor version, memory or devices differ");

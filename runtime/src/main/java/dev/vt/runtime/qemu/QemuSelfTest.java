@@ -6,6 +6,7 @@ import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.Capability;
 import dev.vt.runtime.DriverFacts;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmSpec;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ final class QemuSelfTest {
 
     private static final Logger log = LoggerFactory.getLogger(QemuSelfTest.class);
     private static final long PROBE_MEMORY = 128L << 20;
+    private static final Duration KVM_HEAD_START = Duration.ofSeconds(10);
 
     private final QemuConfig config;
     private final QemuDriver driver;
@@ -140,31 +143,28 @@ final class QemuSelfTest {
         } catch (IOException e) {
             return new Result("", Optional.empty(), "", "QEMU is not installed: " + config.binary());
         }
-        String kvmReason;
-        if (!Files.isReadable(Path.of("/dev/kvm"))) {
-            kvmReason = "/dev/kvm is missing or not readable";
-        } else {
-            Optional<String> failure = boot(Accelerator.KVM);
-            if (failure.isEmpty()) {
-                return new Result(version, Optional.of(Accelerator.KVM), "", "");
-            }
-            kvmReason = failure.get();
+        AcceleratorRace.Outcome outcome;
+        try {
+            outcome = new AcceleratorRace(this::boot).run(KVM_HEAD_START, config.allowEmulation());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Result(version, Optional.empty(), "", "the self-test was interrupted");
         }
-        if (!config.allowEmulation()) {
-            return new Result(
-                    version,
-                    Optional.empty(),
-                    kvmReason,
-                    "KVM does not work and emulation is not allowed: " + kvmReason);
-        }
-        return boot(Accelerator.TCG)
-                .map(failure ->
-                        new Result(version, Optional.<Accelerator>empty(), kvmReason, "no guest boots: " + failure))
-                .orElseGet(() -> new Result(version, Optional.of(Accelerator.TCG), kvmReason, ""));
+        String unusable = config.allowEmulation()
+                ? "no guest boots: " + outcome.emulationFailure()
+                : "KVM does not work and emulation is not allowed: " + outcome.kvmFailure();
+        return new Result(
+                version,
+                outcome.winner(),
+                outcome.kvmFailure(),
+                outcome.winner().isPresent() ? "" : unusable);
     }
 
     /** @return the failure reason; empty if the guest sent HELLO */
     private Optional<String> boot(Accelerator accelerator) {
+        if (accelerator == Accelerator.KVM && !Files.isReadable(Path.of("/dev/kvm"))) {
+            return Optional.of("/dev/kvm is missing or not readable");
+        }
         String id = ID_PREFIX + accelerator.word();
         String bootId = "boot-" + id;
         VmSpec spec = new VmSpec(id, bootId, config.bundle(), 1, PROBE_MEMORY, 100, List.of(), List.of(), Map.of());
@@ -172,13 +172,7 @@ final class QemuSelfTest {
         try {
             driver.create(spec, accelerator);
             driver.start(id);
-            GuestChannel.open(
-                            driver.control(id),
-                            id,
-                            bootId,
-                            1,
-                            accelerator.helloDeadline(),
-                            new NoGuestEvents("no_workload"))
+            GuestChannel.open(driver.control(id), id, bootId, 1, Timeouts.GUEST, new NoGuestEvents("no_workload"))
                     .close();
             log.info(
                     "self-test guest sent hello accelerator={} ms={}",
@@ -189,13 +183,17 @@ final class QemuSelfTest {
             // Expected where /dev/kvm opens but cannot run guests, so the stack trace is logged only at debug level.
             log.info("self-test guest failed accelerator={} reason={}", accelerator.word(), e.getMessage());
             log.debug("self-test failure accelerator={}", accelerator.word(), e);
-            return Optional.of("no guest ran on " + accelerator.word() + " within "
-                    + accelerator.helloDeadline().toSeconds() + " s");
+            return Optional.of("no guest ran on " + accelerator.word() + ": " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.of("interrupted");
         } finally {
+            // The loser of the race is interrupted, which would end the wait for its VMM to exit.
+            boolean interrupted = Thread.interrupted();
             driver.destroy(id);
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

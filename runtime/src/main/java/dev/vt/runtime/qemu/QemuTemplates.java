@@ -1,6 +1,7 @@
 package dev.vt.runtime.qemu;
 
 import dev.vt.runtime.BaseSnapshot;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmSpec;
@@ -145,18 +146,13 @@ final class QemuTemplates {
                     mounts ? machine.withDisks(List.of(new VmSpec.Disk(scratch, false, null, false))) : machine, shape);
             driver.start(id);
             try (GuestChannel channel = GuestChannel.open(
-                    driver.control(id),
-                    id,
-                    machine.bootId(),
-                    0,
-                    shape.accelerator().helloDeadline(),
-                    new NoGuestEvents("no_workload"))) {
+                    driver.control(id), id, machine.bootId(), 0, Timeouts.GUEST, new NoGuestEvents("no_workload"))) {
                 if (!channel.hello().template()) {
                     throw new VmDriverException(
                             Kind.UNSUPPORTED, "snapshot", "the kernel bundle's init does not support templates", null);
                 }
                 // The reply proves that init has processed WELCOME.
-                channel.initLog(SETTLE);
+                channel.initLog(Timeouts.GUEST);
             }
             awaitIdle(id);
             driver.pause(id);
@@ -190,7 +186,7 @@ final class QemuTemplates {
         try {
             driver.restoreTrial(machine(id, snapshot.guestBootId(), like), shape, store.unproven(snapshot.id()));
             driver.resume(id);
-            greet(id, snapshot, shape.accelerator()).close();
+            greet(id, snapshot).close();
         } finally {
             driver.destroy(id);
         }
@@ -198,12 +194,12 @@ final class QemuTemplates {
 
     /** Warms up a running standby VM before it is needed. */
     void warm(String id, BaseSnapshot snapshot, Accelerator accelerator) throws IOException, InterruptedException {
-        try (GuestChannel channel = greet(id, snapshot, accelerator)) {
-            if (accelerator == Accelerator.TCG && !channel.rehearse(accelerator.helloDeadline())) {
+        try (GuestChannel channel = greet(id, snapshot)) {
+            if (accelerator == Accelerator.TCG && !channel.rehearse(Timeouts.GUEST)) {
                 log.warn(
                         "standby vm did not rehearse its start standby={} init={}",
                         id,
-                        new String(channel.initLog(SETTLE), StandardCharsets.UTF_8)
+                        new String(channel.initLog(Timeouts.GUEST), StandardCharsets.UTF_8)
                                 .lines()
                                 .reduce("", (earlier, last) -> last));
             }
@@ -212,14 +208,13 @@ final class QemuTemplates {
     }
 
     /** Waits for the HELLO of a restored and running guest, without assigning an identity. */
-    private GuestChannel greet(String id, BaseSnapshot snapshot, Accelerator accelerator)
-            throws IOException, InterruptedException {
+    private GuestChannel greet(String id, BaseSnapshot snapshot) throws IOException, InterruptedException {
         return GuestChannel.open(
                 driver.control(id),
                 snapshot.guestId(),
                 snapshot.guestBootId(),
                 0,
-                accelerator.helloDeadline(),
+                Timeouts.GUEST,
                 new NoGuestEvents("no_workload"));
     }
 }

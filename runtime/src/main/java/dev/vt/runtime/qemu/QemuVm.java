@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.SavedVm;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.UnixChannel;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 final class QemuVm {
     private static final Logger log = LoggerFactory.getLogger(QemuVm.class);
-    private static final Duration QMP_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration CONSOLE_READ_TIMEOUT = Duration.ofMillis(500);
     private static final String STATUS_DISK_FULL = "io-error";
 
@@ -177,14 +177,14 @@ final class QemuVm {
         QmpClient client = client();
         ObjectNode unlimited = Json.object();
         unlimited.put("max-bandwidth", 1L << 40);
-        client.execute("migrate-set-parameters", unlimited, QMP_TIMEOUT);
+        client.execute("migrate-set-parameters", unlimited, Timeouts.VMM);
         ObjectNode target = Json.object();
         target.put("uri", "unix:" + socket);
-        client.execute("migrate", target, QMP_TIMEOUT);
+        client.execute("migrate", target, Timeouts.VMM);
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             String status =
-                    client.execute("query-migrate", QMP_TIMEOUT).path("status").asText();
+                    client.execute("query-migrate", Timeouts.VMM).path("status").asText();
             if (status.equals("completed")) {
                 return;
             }
@@ -198,7 +198,7 @@ final class QemuVm {
     /** Executes a monitor command for the VM's owner. */
     JsonNode execute(String command, ObjectNode arguments) throws IOException {
         synchronized (commands) {
-            return client().execute(command, arguments, QMP_TIMEOUT);
+            return client().execute(command, arguments, Timeouts.VMM);
         }
     }
 
@@ -209,12 +209,12 @@ final class QemuVm {
      */
     boolean retryWrites() throws IOException {
         synchronized (commands) {
-            if (!status(QMP_TIMEOUT).equals(STATUS_DISK_FULL)) {
+            if (!status(Timeouts.VMM).equals(STATUS_DISK_FULL)) {
                 return false;
             }
             controlStale = true;
             if (phase() == Phase.RUNNING && !new MigrationSource(this).isSending()) {
-                client().execute("cont", QMP_TIMEOUT);
+                client().execute("cont", Timeouts.VMM);
             }
             return true;
         }
@@ -246,7 +246,7 @@ final class QemuVm {
 
     void run(String command, Phase after) throws IOException {
         synchronized (commands) {
-            client().execute(command, QMP_TIMEOUT);
+            client().execute(command, Timeouts.VMM);
             becomes(after);
         }
     }
@@ -329,7 +329,7 @@ final class QemuVm {
         }
         if (!awaitGone(Duration.ofSeconds(2))) {
             process.ifPresent(ProcessIdentity::kill);
-            awaitGone(Duration.ofSeconds(2));
+            awaitGone(Timeouts.EXIT);
         }
         stopped();
         log.info("vm ended vm={} boot={} cause={}", spec().id(), spec().bootId(), cause);

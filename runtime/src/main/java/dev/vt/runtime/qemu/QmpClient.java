@@ -64,7 +64,7 @@ final class QmpClient implements Closeable {
         QmpClient client = new QmpClient(socket, onEvent, onClose);
         Thread.ofVirtual().name("qmp " + path).start(client::read);
         try {
-            await(client.greeting, timeout);
+            await(client.greeting, "a new connection", timeout);
             client.execute("qmp_capabilities", Json.object(), timeout);
         } catch (IOException e) {
             client.close();
@@ -87,7 +87,7 @@ final class QmpClient implements Closeable {
         request.put("id", id);
         try {
             send(request);
-            JsonNode response = await(answer, timeout);
+            JsonNode response = await(answer, command, timeout);
             if (response.has("error")) {
                 JsonNode error = response.path("error");
                 throw new IOException("QMP command failed: " + command + ": "
@@ -143,11 +143,12 @@ final class QmpClient implements Closeable {
         }
     }
 
-    private static JsonNode await(CompletableFuture<JsonNode> answer, Duration timeout) throws IOException {
+    private static JsonNode await(CompletableFuture<JsonNode> answer, String what, Duration timeout)
+            throws IOException {
         try {
             return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("QMP did not answer in " + timeout.toMillis() + " ms", e);
+            throw new IOException("QEMU did not answer " + what + " in " + timeout.toMillis() + " ms", e);
         } catch (ExecutionException e) {
             throw new IOException("QMP connection failed", e.getCause());
         } catch (InterruptedException e) {

@@ -4,6 +4,7 @@ import dev.vt.kernel.VmmLimits;
 import dev.vt.os.Spawn;
 import dev.vt.os.TapDevice;
 import dev.vt.runtime.SavedVm;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmFiles;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,6 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class VmProcesses {
     private static final int MAX_PIDS = 512;
-    private static final Duration LAUNCH_TIMEOUT = Duration.ofSeconds(30);
 
     /** QEMU allocates tens of MiB at start-up; huge pages halve the page faults (glibc's manual, Tunables). */
     private static final Map<String, String> ENVIRONMENT = Map.of(
@@ -133,7 +132,7 @@ final class VmProcesses {
                 taps.add(machine.ownTaps() ? TapDevice.unconnected() : TapDevice.open(nic.tap()));
             }
             // Must not be interrupted: the process to kill is unknown until the launcher has exited.
-            Spawn.run(argv, ENVIRONMENT, run.resolve("qemu.log"), taps, LAUNCH_TIMEOUT);
+            Spawn.run(argv, ENVIRONMENT, run.resolve("qemu.log"), taps, Timeouts.VMM);
         } finally {
             taps.forEach(TapDevice::close);
         }

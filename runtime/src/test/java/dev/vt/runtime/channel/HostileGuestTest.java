@@ -417,11 +417,11 @@ final class HostileGuestTest {
     }
 
     @Test
-    void threeMissedPingsLoseTheChannelRT24() throws Exception {
+    void missedPingsLoseTheChannel() throws Exception {
         CompletableFuture<GuestChannel> opened = opening(Duration.ofMillis(50));
         guest.greet();
         GuestChannel channel = opened.get(10, TimeUnit.SECONDS);
-        for (int i = 0; i < 3; i++) {
+        for (int i = 0; i < Link.PINGS_MISSED; i++) {
             guest.receive(Frame.PING);
         }
         assertClosedAs(ChannelException.Kind.LOST);

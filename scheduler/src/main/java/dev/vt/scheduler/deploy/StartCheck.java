@@ -14,8 +14,8 @@ import java.util.Set;
 /**
  * Distinguishes a process that cannot start from one that starts slowly. Pure.
  *
- * <p>Only the process's own behaviour counts as failure. Faults of a node, such as a failed image pull, are left to the
- * scheduler, which tries other nodes.
+ * <p>Faults of a node, such as a failed image pull, are left to the scheduler, which tries other nodes. A VM that does not
+ * boot counts as a failure once the instance that replaced a failed one does not boot either.
  *
  * @param instances the instances of the group's desired specification
  */
@@ -33,6 +33,7 @@ public record StartCheck(RolloutRules rollout, RestartPolicy restart, List<Insta
     private static final String CRASH_LOOP = "crash_loop_backoff";
     private static final String OOM_KILLED = "oom_killed";
     private static final String PRESTART_FAILED = "prestart_failed";
+    private static final String DRIVER_START_FAILED = "driver_start_failed";
     private static final Set<String> EXITS = Set.of(Reasons.EXITED, OOM_KILLED, PRESTART_FAILED);
 
     public StartCheck {
@@ -42,7 +43,7 @@ public record StartCheck(RolloutRules rollout, RestartPolicy restart, List<Insta
     /** @param since when the rollout started; an instance that is older gets its grace again from then */
     public Optional<StartFailure> failure(Instant since, Instant now) {
         return instances.stream()
-                .filter(instance -> failed(instance, since, now))
+                .filter(instance -> failed(instance, since, now) || replacementDoesNotBoot(instance, since, now))
                 .findFirst()
                 .map(StartCheck::describe);
     }
@@ -98,6 +99,26 @@ public record StartCheck(RolloutRules rollout, RestartPolicy restart, List<Insta
         };
     }
 
+    private boolean replacementDoesNotBoot(InstanceStart instance, Instant since, Instant now) {
+        boolean failing = instance.status() == InstanceStatus.FAILED
+                || (instance.status() == InstanceStatus.BOOTING
+                        && !now.isBefore(instance.allocatedAt().plus(EXIT_GRACE)));
+        return failing
+                && instance.replacedAt() == null
+                && instance.firstReadyAt() == null
+                && cause(instance).equals(DRIVER_START_FAILED)
+                && instances.stream().anyMatch(earlier -> isFailedPredecessor(earlier, instance, since));
+    }
+
+    private boolean isFailedPredecessor(InstanceStart earlier, InstanceStart instance, Instant since) {
+        Instant replacedAt = earlier.replacedAt();
+        return replacedAt != null
+                && earlier.firstReadyAt() == null
+                && !replacedAt.isBefore(since)
+                && !replacedAt.isAfter(instance.allocatedAt())
+                && !anyReadySince(replacedAt);
+    }
+
     private boolean anyReadySince(Instant since) {
         return instances.stream()
                 .anyMatch(other ->
@@ -122,15 +143,19 @@ public record StartCheck(RolloutRules rollout, RestartPolicy restart, List<Insta
         return EXITS.contains(cause(instance));
     }
 
-    /** The detail of a crash loop is the reason of its last exit. */
+    /** The detail of a crash loop is the reason of its last exit, and may continue with a colon and its detail. */
     private static String cause(InstanceStart instance) {
-        return instance.reason().equals(CRASH_LOOP) ? instance.detail() : instance.reason();
+        return instance.reason().equals(CRASH_LOOP) ? instance.detail().split(": ", 2)[0] : instance.reason();
     }
 
     private static StartFailure describe(InstanceStart instance) {
-        String detail = instance.reason().equals(CRASH_LOOP) ? "" : instance.detail();
+        String detail = instance.reason().equals(CRASH_LOOP)
+                ? instance.detail().replaceFirst("^[^:]*(: )?", "")
+                : instance.detail();
         String what = switch (cause(instance)) {
             case LISTENS_ON_LOOPBACK -> "is not reachable: " + detail;
+            case DRIVER_START_FAILED ->
+                "replaced a failed instance and could not boot" + (detail.isEmpty() ? "" : " (" + detail + ")");
             case OOM_KILLED -> "ran out of memory; raise resources.memory";
             case PRESTART_FAILED -> "failed in a prestart command" + (detail.isEmpty() ? "" : " (" + detail + ")");
             default ->

@@ -85,6 +85,38 @@ class StartCheckTest {
                 .isEmpty();
     }
 
+    private static InstanceStart replacement(InstanceStatus status, String reason, String detail) {
+        return new InstanceStart("inst_2", status, reason, detail, 0, null, at(120), at(121), null, null);
+    }
+
+    @Test
+    void aReplacementThatDoesNotBootFailsTheDeployWithItsCause() {
+        InstanceStart first = with(instance(STOPPED, "", "", 1, null, 121), null, at(120));
+        InstanceStart second = replacement(BOOTING, "driver_start_failed", "hello_timeout: no answer");
+        String cause = "instance inst_2 replaced a failed instance and could not boot (hello_timeout: no answer)";
+        assertThat(failure(144, second, first)).isEmpty();
+        assertThat(failure(145, second, first)).contains(cause);
+        InstanceStart looping =
+                replacement(FAILED, "crash_loop_backoff", "driver_start_failed: hello_timeout: no answer");
+        assertThat(check(looping, first).failure(START, at(122)))
+                .contains(new StartFailure("inst_2", "driver_start_failed", cause, null));
+    }
+
+    @Test
+    void oneNodeThatCannotBootDoesNotFailTheDeploy() {
+        InstanceStart first = instance(BOOTING, "driver_start_failed", "api", 4, null, 30);
+        assertThat(failure(119, first)).as("no other node was tried").isEmpty();
+        InstanceStart replaced = with(first, null, at(120));
+        assertThat(failure(300, replacement(BOOTING, "", ""), replaced)).isEmpty();
+        InstanceStart second = replacement(BOOTING, "driver_start_failed", "api");
+        assertThat(failure(300, second, replaced, with(instance(READY, "", "", 0, null, 130), at(130), null)))
+                .as("another instance has started since")
+                .isEmpty();
+        assertThat(check(second, replaced).failure(at(200), at(300)))
+                .as("replaced in an earlier deploy")
+                .isEmpty();
+    }
+
     @Test
     void eachKindOfExitIsNamed() {
         assertThat(failure(1, instance(FAILED, "crash_loop_backoff", "oom_killed", 0, 137, 1)))
