@@ -66,6 +66,8 @@ machine_boot() {
   echo $! > "$dir/pid"
   disown
   expect_within 180 prints 'running|degraded|starting' as_root_on "$1" sh -c 'systemctl is-active --quiet dbus.socket && systemctl is-system-running; :'
+  # As on a real machine, the sandbox of the console's CLI can set the limits of its own user namespace.
+  as_root_on "$1" sh -c 'mount --bind /proc/sys/user /proc/sys/user && mount -o remount,bind,rw /proc/sys/user'
 }
 
 # as_root_on N COMMAND...
