@@ -8,6 +8,8 @@ source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
+source e2e/lib/services.sh
+services_host=1
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-net}
 hosts_count=4
 nodes=(2 3 4)
@@ -26,7 +28,11 @@ all_up() { [ "$(operator nodes list --json | jq '[.items[].observed.overlay.peer
 all_steps() { printf '%s\n' up mesh deploy names isolation narrow edges edge_cut drain explained policies egress egress_ipv4 ipv4 networks reasons rotate rotate_offline repair relay server_gone node_gone; }
 
 step_up() {
-  cluster_up
+  hosts_up
+  start_dns
+  start_server
+  expect_within 300 serves
+  join_all
   local n
   for n in "${nodes[@]}"; do
     [ "$(stat -c %a "$home/agent-$n/wg.key")" = 600 ] || fail "the overlay's private key may be read by others (O2)"
@@ -82,6 +88,7 @@ step_names() {
   expect_within 10 fetch prod "$(second)" "$(dns_name "$(first)")"
   expect_within 10 fetch prod "$(first)" web.prod.shop.dev.vt.internal
   expect_within 10 fetch prod "$(first)" web
+  expect_within 10 fetch prod "$(first)" "$(ipv4_of prod "$(first)" "$(dns_name "$(second)")")"
 }
 
 step_isolation() {
@@ -91,6 +98,9 @@ step_isolation() {
   # D3: what it may not reach has no name. P2: nor does the address answer.
   fetch other "$other" web.prod.shop.dev.vt.internal && fail "another environment's name resolves"
   fetch other "$other" "[$target]" && fail "another environment's instance answers"
+  target=$(ipv4_of prod "$(first)" "$(dns_name "$(first)")")
+  [[ $target == 100.* ]] || fail "an instance has no IPv4 address"
+  fetch other "$other" "$target" && fail "another environment's instance answers by IPv4"
   # P5: no instance reaches a host or the server.
   run_in prod "$(first)" busybox timeout 3 busybox nc fd99::1 8440 -e /bin/true && fail "an instance reaches the server"
   # And none of this because nothing works there.
@@ -227,17 +237,43 @@ step_egress() {
 goes_out() { prints schema_version run_in prod "$(first)" busybox timeout 3 wget -q -O - "http://[$outside]:8099/vt.toml"; }
 stays_in() { ! goes_out; }
 
+# Gives the nodes an IPv4 uplink, then takes it away. Host 1 has the outside addresses and answers for their names.
 step_egress_ipv4() {
-  # E3: by translation, when the environment asks for it. Global addresses, because no other is translated; they are these hosts' own.
-  local n target=(--org dev --project net --app shop --env prod)
-  for n in 1 "${nodes[@]}"; do on "$n" ip addr replace "8.1.1.$n/24" dev eth0; done
-  on 1 python3 -m http.server 8099 --bind 8.1.1.1 --directory e2e/network >"$home/outside4.log" 2>&1 &
-  reaches_ipv4 && fail "IPv4 is reached before anybody asked for it"
-  operator egress set internet --ipv4 "${target[@]}" >/dev/null
-  expect_within 15 reaches_ipv4
+  local n target=(--org dev --project net --app shop --env prod) server
+  on 1 ip addr replace 198.51.100.1/24 dev eth0
+  on 1 ip addr replace 192.168.50.1/32 dev lo
+  for n in "${nodes[@]}"; do
+    on "$n" ip addr replace "198.51.100.$n/24" dev eth0
+    on "$n" ip route replace default via 198.51.100.1
+  done
+  dns_record a four.test 198.51.100.1
+  dns_record a dual.test 198.51.100.1
+  dns_record aaaa dual.test $outside
+  on 1 python3 -m http.server 8098 --bind :: --directory e2e/network >"$home/outside4.log" 2>&1 &
+  for server in 198.51.100.1 '[64:ff9b::198.51.100.1]' four.test dual.test; do expect_within 45 reaches "$server"; done
+  # The name's own IPv6 address is unreachable from such a node.
+  expect_within 45 prints 64:ff9b::c633:6401 run_in prod "$(first)" busybox nslookup -type=aaaa dual.test
+  ! reaches 192.168.50.1 || fail "a private address is open"
+  operator config set 'network.allowed_private_ranges=["192.168.50.0/24"]' >/dev/null
+  expect_within 15 reaches 192.168.50.1
+  operator egress set list --allow 192.168.50.1:8098 "${target[@]}" >/dev/null
+  expect_within 15 misses 198.51.100.1
+  reaches 192.168.50.1 || fail "a listed IPv4 destination is closed"
+  operator egress set internet --no-ipv4 "${target[@]}" >/dev/null
+  expect_within 15 misses 192.168.50.1
   operator egress set internet "${target[@]}" >/dev/null
+  for n in "${nodes[@]}"; do
+    on "$n" ip route del default
+    on "$n" ip addr del "198.51.100.$n/24" dev eth0
+    on "$n" ip -6 route replace default via fd99::1
+  done
+  expect_within 45 prints '^100\.64\.8\.' ipv4_of prod "$(first)" dual.test
+  expect_within 15 reaches "$(ipv4_of prod "$(first)" dual.test)"
+  for n in "${nodes[@]}"; do on "$n" ip -6 route del default; done
 }
-reaches_ipv4() { prints schema_version run_in prod "$(first)" busybox timeout 3 wget -q -O - "http://[64:ff9b::8.1.1.1]:8099/vt.toml"; }
+reaches() { prints schema_version run_in prod "$(first)" busybox timeout 3 wget -q -O - "http://$1:8098/vt.toml"; }
+misses() { ! reaches "$1"; }
+ipv4_of() { run_in "$1" "$2" busybox nslookup -type=a "$3" | sed -n 's/^Address: \([0-9.]*\)\r\?$/\1/p' | head -1; } # ENV INSTANCE NAME
 
 step_ipv4() {
   # A7, R5: an address of the pool leads to the environment's own routes, and to nothing once it is given back.

@@ -1,7 +1,7 @@
 # The steps of the core loop, in the order in which they are shown. Each is a function step_NAME and stands on the ones before.
 
 all_steps() {
-  printf '%s\n' up reach_tcp reach_tls deploy_v2_under_load rollback secrets scale exec port_forward logs forward keys volume backup vm refusals \
+  printf '%s\n' up reach_tcp reach_tls deploy_v2_under_load rollback secrets scale exec ipv4 port_forward logs forward keys volume backup vm refusals \
     agent_killed server_killed_during_deploy tasks canary verify down_up
 }
 
@@ -90,6 +90,20 @@ step_scale() {
   expect_within 30 ready_is 3
   for _ in $(seq 30); do body | sed -n 's/^instance //p'; done | sort | uniq -c > "$work/spread"
   [ "$(wc -l < "$work/spread")" = 3 ] || { cat "$work/spread" >&2; fail "connections did not reach three instances"; }
+  expect_exit 0 vt_dev scale web=1 "${target[@]}" --wait --wait-timeout 5m
+  expect_within 60 ready_is 1
+}
+
+# An instance resolves a peer's IPv4 address at its IPv4 resolver, and reaches the peer there.
+step_ipv4() {
+  expect_exit 0 vt_dev scale web=2 "${target[@]}" --wait --wait-timeout 5m
+  expect_within 30 ready_is 2
+  local ids address
+  mapfile -t ids < <(instance_ids)
+  expect_exit 0 vt_dev exec "${ids[0]}" --org dev --no-tty -- busybox nslookup -type=a "${ids[1]//_/-}.i.vt.internal" 100.64.15.254
+  address=$(sed -n 's/^Address: \([0-9.]*\)$/\1/p' "$work/out")
+  expect_exit 0 vt_dev exec "${ids[0]}" --org dev --no-tty -- busybox timeout 20 wget -q -O - "http://$address:8080/"
+  expect_text "$work/out" "^instance ${ids[1]}$"
   expect_exit 0 vt_dev scale web=1 "${target[@]}" --wait --wait-timeout 5m
   expect_within 60 ready_is 1
 }

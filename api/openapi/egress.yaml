@@ -35,7 +35,7 @@ components:
       required: [mode]
       properties:
         mode: { enum: [internet, list, none] }
-        ipv4: { enum: ["off", nat64], description: "Whether IPv4 addresses are reachable through NAT64. The default is off." }
+        ipv4: { enum: ["off", nat64], description: "Whether IPv4 destinations are reachable. The default is nat64, which means that they are." }
         rules:
           type: array
           maxItems: 64
@@ -54,7 +54,7 @@ components:
         org_id: { $ref: "#/components/schemas/Id" }
         resource_version: { type: integer, minimum: 1, description: The version of the environment. }
         mode: { enum: [internet, list, none] }
-        ipv4: { enum: ["off", nat64], description: "Whether IPv4 addresses are reachable through NAT64. The default is off." }
+        ipv4: { enum: ["off", nat64], description: "Whether IPv4 destinations are reachable. The default is nat64, which means that they are." }
         rules: { type: array, items: { type: object } }
         effective:
           description: "The rules as limited by the cluster configuration."

@@ -374,10 +374,11 @@ static void rename_guest(const struct json *message) {
     char why[256] = "";
     bool had_network = boot.config.has_network;
     struct in6_addr before = boot.config.address;
+    struct config_ipv4 ipv4_before = boot.config.ipv4;
     bool renamed = !boot.configured || json_member(message, "hostname") == NULL || config_rename(&boot.config, message, why, sizeof why);
     if (renamed && boot.options->machine && boot.configured) {
         if (had_network && memcmp(&before, &boot.config.address, sizeof before) != 0) {
-            net_forget(&before);
+            net_forget(&before, &ipv4_before);
         }
         renamed = (!boot.config.has_network || net_configure(&boot.config, identity()->mac, why, sizeof why) == NULL) &&
                   mounts_etc(&boot.config, "", why, sizeof why);

@@ -321,6 +321,28 @@ static void read_joined(struct check *c, struct config *config, const struct jso
     }
 }
 
+static void read_ipv4(struct check *c, struct config_ipv4 *ipv4, const struct json *object) {
+    static const char *const keys[] = {"address", "gateway", "dns", NULL};
+    if (object == NULL || !known_keys(c, object, "network.x_ipv4", keys)) {
+        return;
+    }
+    const char *gateway = json_text(object, "gateway");
+    if (!with_length(json_text(object, "address"), AF_INET, &ipv4->address, &ipv4->length, 32) || gateway == NULL ||
+        inet_pton(AF_INET, gateway, &ipv4->gateway) != 1) {
+        bad(c, "network.x_ipv4: not an IPv4 address with a length, and a gateway");
+    }
+    const struct json *dns = array(c, object, "dns", CONFIG_DNS);
+    for (const struct json *d = dns ? dns->child : NULL; d != NULL; d = d->next) {
+        struct in6_addr parsed;
+        int family = d->type == JSON_STRING && strchr(d->text, ':') != NULL ? AF_INET6 : AF_INET;
+        if (d->type != JSON_STRING || inet_pton(family, d->text, &parsed) != 1) {
+            bad(c, "network.x_ipv4.dns: not addresses");
+            return;
+        }
+        inet_ntop(family, &parsed, ipv4->dns[ipv4->dns_count++], INET6_ADDRSTRLEN);
+    }
+}
+
 static void read_network(struct check *c, struct config *config, const struct json *network) {
     static const char *const keys[] = {"address", "gateway", "mtu", "dns", "search", "joined", NULL};
     if (!known_keys(c, network, "network", keys)) {
@@ -352,6 +374,7 @@ static void read_network(struct check *c, struct config *config, const struct js
         config->search[config->search_count++] = vt_copy(s->text, strlen(s->text));
     }
     read_joined(c, config, network);
+    read_ipv4(c, &config->ipv4, json_member(network, "x_ipv4"));
 }
 
 static void read_volumes(struct check *c, struct config *config, const struct json *document) {
@@ -450,6 +473,7 @@ bool config_rename(struct config *config, const struct json *identity, char *err
     config->has_network = fresh.has_network;
     config->address = fresh.address;
     config->gateway = fresh.gateway;
+    config->ipv4 = fresh.ipv4;
     config->mtu = fresh.mtu;
     memcpy(config->dns, fresh.dns, sizeof config->dns);
     config->dns_count = fresh.dns_count;

@@ -32,6 +32,15 @@ struct config_joined {
     unsigned char ipv4_length;  // 0: it has no IPv4 address
 };
 
+// The IPv4 settings of eth0.
+struct config_ipv4 {
+    struct in_addr address;
+    unsigned char length;  // 0: the host gave none
+    struct in_addr gateway;
+    char dns[CONFIG_DNS][INET6_ADDRSTRLEN];  // of either family; they replace the IPv6 resolvers
+    size_t dns_count;
+};
+
 struct config {
     char *instance_id;
     char *hostname;
@@ -47,6 +56,7 @@ struct config {
     bool has_network;
     struct in6_addr address;
     struct in6_addr gateway;
+    struct config_ipv4 ipv4;
     int mtu;
     struct in6_addr dns[CONFIG_DNS];
     size_t dns_count;

@@ -64,7 +64,7 @@ static struct sockaddr_in ipv4_socket_address(uint32_t address, uint16_t port) {
 // addresses, among them the guest's own, and those that end in .0 or .255 are left out.
 static uint32_t client_alias(const struct in6_addr *client) {
     uint32_t hash = crc32c(0, client, sizeof *client);
-    return (net_ipv4_address(config) & 0xffff0000) | (1 + (hash >> 16) % 255) << 8 | (1 + (hash & 0xffff) % 254);
+    return (net_relay_address(config) & 0xffff0000) | (1 + (hash >> 16) % 255) << 8 | (1 + (hash & 0xffff) % 254);
 }
 
 // A socket that is connecting to the workload on behalf of `client`, or -1.

@@ -374,7 +374,10 @@ bool mounts_etc(const struct config *config, const char *root, char *why, size_t
         uint32_t ipv4 = htonl(net_ipv4_address(config));
         buf_format(&hosts, "%s %s\n", inet_ntop(AF_INET, &ipv4, address, sizeof address), config->hostname);
     }
-    for (size_t i = 0; i < config->dns_count; i++) {
+    for (size_t i = 0; i < config->ipv4.dns_count; i++) {
+        buf_format(&resolv, "nameserver %s\n", config->ipv4.dns[i]);
+    }
+    for (size_t i = 0; config->ipv4.dns_count == 0 && i < config->dns_count; i++) {
         inet_ntop(AF_INET6, &config->dns[i], address, sizeof address);
         buf_format(&resolv, "nameserver %s\n", address);
     }

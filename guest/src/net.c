@@ -108,21 +108,21 @@ static int add_link_local(int fd, int index, const char *mac_text) {
     return change_prefix(fd, request(RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE), index, AF_INET6, address, sizeof address, 64);
 }
 
-static int add_default_route(int fd, int index, const struct in6_addr *gateway) {
+static int add_default_route(int fd, int index, unsigned char family, const void *gateway, size_t size) {
     struct request r = request(RTM_NEWROUTE, NLM_F_CREATE | NLM_F_REPLACE);
-    struct rtmsg message = {.rtm_family = AF_INET6,
+    struct rtmsg message = {.rtm_family = family,
                             .rtm_table = RT_TABLE_MAIN,
                             .rtm_protocol = RTPROT_STATIC,
                             .rtm_scope = RT_SCOPE_UNIVERSE,
                             .rtm_type = RTN_UNICAST};
     put(&r, &message, sizeof message);
-    put_attribute(&r, RTA_GATEWAY, gateway, sizeof *gateway);
+    put_attribute(&r, RTA_GATEWAY, gateway, size);
     uint32_t device = (uint32_t)index;
     put_attribute(&r, RTA_OIF, &device, sizeof device);
     return ask(fd, &r);
 }
 
-uint32_t net_ipv4_address(const struct config *config) {
+uint32_t net_relay_address(const struct config *config) {
     const uint32_t usual = 172u << 24 | 17 << 16 | 2;     // what Docker gives its first container
     const uint32_t fallback = 198u << 24 | 18 << 16 | 2;  // reserved for benchmarks, so in no real network
     for (size_t i = 0; i < config->joined_count; i++) {
@@ -135,10 +135,15 @@ uint32_t net_ipv4_address(const struct config *config) {
     return usual;
 }
 
+uint32_t net_ipv4_address(const struct config *config) {
+    return config->ipv4.length != 0 ? ntohl(config->ipv4.address.s_addr) : net_relay_address(config);
+}
+
 // The address goes on eth0, where programs look for one. A local route covers the addresses that stand for relayed clients.
 static int add_ipv4(int fd, int index, const struct config *config) {
     uint32_t address = htonl(net_ipv4_address(config));
-    int error = change_prefix(fd, request(RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE), index, AF_INET, &address, sizeof address, 32);
+    unsigned char length = config->ipv4.length != 0 ? config->ipv4.length : 32;
+    int error = change_prefix(fd, request(RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE), index, AF_INET, &address, sizeof address, length);
     struct request r = request(RTM_NEWROUTE, NLM_F_CREATE | NLM_F_REPLACE);
     struct rtmsg message = {.rtm_family = AF_INET,
                             .rtm_dst_len = IPV4_PREFIX,
@@ -146,7 +151,7 @@ static int add_ipv4(int fd, int index, const struct config *config) {
                             .rtm_protocol = RTPROT_STATIC,
                             .rtm_scope = RT_SCOPE_HOST,
                             .rtm_type = RTN_LOCAL};
-    uint32_t network = address & htonl(UINT32_MAX << (32 - IPV4_PREFIX));
+    uint32_t network = htonl(net_relay_address(config) & UINT32_MAX << (32 - IPV4_PREFIX));
     uint32_t device = LOOPBACK_INDEX;
     put(&r, &message, sizeof message);
     put_attribute(&r, RTA_DST, &network, sizeof network);
@@ -181,11 +186,14 @@ void net_loopback(void) {
     }
 }
 
-void net_forget(const struct in6_addr *address) {
+void net_forget(const struct in6_addr *address, const struct config_ipv4 *ipv4) {
     unsigned index = if_nametoindex("eth0");
     int fd = open_netlink();
     if (index != 0 && fd >= 0) {
         change_address(fd, RTM_DELADDR, 0, (int)index, address);
+        if (ipv4->length != 0) {
+            change_prefix(fd, request(RTM_DELADDR, 0), (int)index, AF_INET, &ipv4->address, sizeof ipv4->address, ipv4->length);
+        }
     }
     close(fd);
 }
@@ -259,7 +267,10 @@ static const char *configure(int fd, int index, const struct config *config, con
     }
     if (error == 0) {
         step = "route";
-        error = add_default_route(fd, index, &config->gateway);
+        error = add_default_route(fd, index, AF_INET6, &config->gateway, sizeof config->gateway);
+    }
+    if (error == 0 && config->ipv4.length != 0) {
+        error = add_default_route(fd, index, AF_INET, &config->ipv4.gateway, sizeof config->ipv4.gateway);
     }
     return error != 0 ? failed(step, error, why, why_size) : NULL;
 }

@@ -20,10 +20,12 @@ void net_prepare(void);
 bool net_was_silent(const char *statistics);
 // This process has gone to another network namespace, whose eth0 is not the prepared one.
 void net_unprepare(void);
-// The guest's IPv4 address in host byte order. It and the rest of its /16 exist only inside the guest (ipv4_ports.h).
+// An address, in host byte order, of the /16 that stands for relayed clients. That network exists only inside the guest (ipv4_ports.h).
+uint32_t net_relay_address(const struct config *config);
+// The guest's IPv4 address in host byte order: the one that the host gave it, or else net_relay_address.
 uint32_t net_ipv4_address(const struct config *config);
-// Takes an address away from eth0; fine if it has it not.
-void net_forget(const struct in6_addr *address);
+// Takes addresses away from eth0; fine if it has them not.
+void net_forget(const struct in6_addr *address, const struct config_ipv4 *ipv4);
 // Everything of G2 but resolv.conf. `mac` empty: the device has the right one; a restored one has its template's. NULL, or the step that failed: "link", "address", "route" or "check"; `why` says more.
 const char *net_configure(const struct config *config, const char *mac, char *why, size_t why_size);
 

@@ -120,6 +120,23 @@ final class NetworkGoldens extends GoldenCases {
                                 Fixtures.egress("list", rule, "{\"mode\":\"list\",\"rules\":[" + rule + "]}"),
                                 NONE,
                                 "env=" + Fixtures.ENV)));
+        String ipv4Rule = "{\"cidr\":\"64:ff9b::c000:200/120\",\"port\":443}";
+        String ipv4List = "{\"mode\":\"list\",\"rules\":[" + ipv4Rule + "]}";
+        text(
+                "egress-show-ipv4",
+                "egress show",
+                api -> api.on("GET " + E + "/egress", Fixtures.egress("list", ipv4Rule, ipv4List)));
+        text(
+                "egress-set-ipv4",
+                "egress set list --allow 192.0.2.0/24:443",
+                api -> api.on(
+                        "PUT " + E + "/egress",
+                        mutation(
+                                "egress.set",
+                                "applied",
+                                Fixtures.egress("list", ipv4Rule, ipv4List),
+                                NONE,
+                                "env=" + Fixtures.ENV)));
         text("egress-set-misuse", "egress set list --allow 2001:db8::1");
         both("ipv4-status", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Fixtures.ipv4(true)));
         text("ipv4-status-off", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Fixtures.ipv4(false)));

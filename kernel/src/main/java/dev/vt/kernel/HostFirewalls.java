@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * {@code vt doctor} report the same findings.
  */
 public final class HostFirewalls {
-    /** The interface groups of the taps, mesh device and NAT64 device of any node: 0x76740000 to 0x7676ffff. */
+    /** The interface groups of the taps, mesh device and translator device of any node: 0x76740000 to 0x7676ffff. */
     private static final String GROUPS = "1987313664-1987510271";
 
     private static final Pattern DROPS_THE_REST = Pattern.compile(
@@ -31,7 +31,7 @@ public final class HostFirewalls {
                     && Set.of("INPUT", "FORWARD", "OUTPUT").contains(name);
         }
 
-        /** Instances use IPv4 only through NAT64, which is forwarded. */
+        /** Instances need IPv4 input only for their second resolver. */
         private boolean seesInstances() {
             return switch (family) {
                 case "inet", "ip6" -> hook.equals("forward") || hook.equals("input");

@@ -18,6 +18,20 @@ public final class Networks {
         return of(List.of(), environments, List.of(), allowances, List.of());
     }
 
+    /** Returns the network with these allowed private ranges. */
+    public static NodeNetwork allowing(NodeNetwork network, String... ranges) {
+        return new NodeNetwork(
+                network.subnet(),
+                network.address(),
+                network.block(),
+                new Settings(51820, 1420, 5, 3, 6, 5, 2, 10_000, 500, null, null, List.of(ranges)),
+                network.peers(),
+                network.environments(),
+                network.routedPorts(),
+                network.allowances(),
+                network.underlay());
+    }
+
     public static NodeNetwork of(
             List<Peer> peers,
             List<Environment> environments,

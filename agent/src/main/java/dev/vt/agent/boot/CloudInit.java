@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.VmSpec;
+import dev.vt.runtime.channel.GuestConfig;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -63,7 +65,9 @@ final class CloudInit {
                     .putArray("subnets");
             if (i == 0) {
                 ObjectNode first = address(subnets, network.address() + "/128").put("gateway", network.gateway());
-                network.dns().forEach(first.putArray("dns_nameservers")::add);
+                Optional<GuestConfig.Ipv4> ipv4 = GuestConfigs.ipv4(network);
+                ipv4.ifPresent(own -> address(subnets, own.address()).put("gateway", own.gateway()));
+                ipv4.map(GuestConfig.Ipv4::dns).orElse(network.dns()).forEach(first.putArray("dns_nameservers")::add);
                 network.search().forEach(first.putArray("dns_search")::add);
             } else {
                 WorkloadSpec.Joined joined = network.joined().get(i - 1);

@@ -5,12 +5,16 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.ImageConfig;
 import dev.vt.images.rootfs.RootFilesystem;
 import dev.vt.images.rootfs.UserTable;
+import dev.vt.overlay.address.Ipv4Addresses;
+import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Subnet;
 import dev.vt.runtime.channel.GuestConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +56,8 @@ final class GuestConfigs {
                         spec.network().search(),
                         spec.network().joined().stream()
                                 .map(each -> new GuestConfig.Joined(each.mac(), each.mtu(), each.ipv6(), each.ipv4()))
-                                .toList()),
+                                .toList(),
+                        ipv4(spec.network()).orElse(null)),
                 usesSecrets(spec),
                 scratch,
                 scratch == GuestConfig.Scratch.KEPT ? spec.resources().scratchBytes() : null,
@@ -63,6 +68,19 @@ final class GuestConfigs {
                 secrets != null && secrets.files(),
                 imageStopSignal(spec.lifecycle(), image),
                 RunOnce.appliesTo(spec) ? true : null);
+    }
+
+    /** Returns the IPv4 settings of {@code eth0}, which follow from its IPv6 address. */
+    static Optional<GuestConfig.Ipv4> ipv4(WorkloadSpec.Network network) {
+        Ipv6Prefix ipv6 = Ipv6Prefix.parse(network.address());
+        Subnet subnet = Subnet.of(ipv6);
+        boolean usesNodeResolver = network.dns().stream()
+                .anyMatch(each -> Ipv6Prefix.parse(each).address().equals(subnet.resolver()));
+        return Ipv4Addresses.ofGuest(ipv6)
+                .map(address -> new GuestConfig.Ipv4(
+                        address + "/" + Ipv4Addresses.PREFIX_LENGTH,
+                        Ipv4Addresses.GATEWAY,
+                        usesNodeResolver ? List.of(subnet.dualStackResolver(), Ipv4Addresses.GATEWAY) : network.dns()));
     }
 
     private static String workdir(WorkloadSpec spec, ImageConfig image) {

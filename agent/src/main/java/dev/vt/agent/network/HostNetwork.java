@@ -16,11 +16,9 @@ import dev.vt.overlay.filter.TapGuard;
 import dev.vt.overlay.filter.Traffic;
 import dev.vt.overlay.mesh.Mesh;
 import dev.vt.overlay.mesh.PeerView;
-import dev.vt.overlay.name.NameServer;
-import dev.vt.overlay.name.Upstreams;
-import dev.vt.overlay.name.Zone;
 import dev.vt.overlay.segment.Segments;
 import dev.vt.overlay.translate.Translator;
+import dev.vt.overlay.translate.Uplink;
 import dev.vt.overlay.wireguard.KernelWireGuard;
 import dev.vt.overlay.wireguard.UserspaceWireGuard;
 import dev.vt.overlay.wireguard.WireGuard;
@@ -46,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the plan's network configuration to this host: packet filter, DNS and WireGuard mesh. {@link #apply} returns
+ * Applies the plan's network configuration to this host: packet filter, translator, DNS and WireGuard mesh. {@link #apply} returns
  * once the filter is active, so no instance of the plan starts unfiltered. {@link #repair} runs on its own thread,
  * retries failures and reverts outside changes. Closing leaves the configuration in place, because instances outlive
  * the agent.
@@ -54,8 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class HostNetwork implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HostNetwork.class);
     private static final long REPAIR_SECONDS = 30;
-    private static final int DNS_PORT = 53;
-    private static final Path RESOLV_CONF = Path.of("/etc/resolv.conf");
+    private static final long ALIAS_WAIT_SECONDS = 2;
 
     private final NodeConditions conditions;
     private final Optional<Mesh> mesh;
@@ -65,11 +62,12 @@ public final class HostNetwork implements AutoCloseable {
     private final TapGuard guard;
     private final Translator translator;
     private final Segments segments;
-    private final ReentrantLock lock = new ReentrantLock();
+    private final NodeDns dns = new NodeDns(this::alias);
+    private final ReentrantLock lock = new ReentrantLock(true);
     private final Condition closing = lock.newCondition();
     private @Nullable NodeNetwork wanted;
     private long revision;
-    private @Nullable NameServer names;
+    private @Nullable Uplink uplink;
     private volatile boolean isolated;
     private volatile Map<String, Long> drops = Map.of();
     private volatile Map<String, Traffic> traffic = Map.of();
@@ -127,8 +125,8 @@ public final class HostNetwork implements AutoCloseable {
 
     private static Translator translator(String nodeId, Path runDir) {
         String device = "vn" + nodeId.substring(Math.max(0, nodeId.length() - 11));
-        return new Translator(
-                NetworkNamespace.OWN, device, FilterScope.of(nodeId).translatorGroup(), runDir);
+        FilterScope scope = FilterScope.of(nodeId);
+        return new Translator(NetworkNamespace.OWN, device, scope.translatorGroup(), scope.translatorPrefix(), runDir);
     }
 
     private static WireGuard device(String device, Path runDir) {
@@ -182,6 +180,9 @@ public final class HostNetwork implements AutoCloseable {
                     }
                     segments.forget();
                     firewall.forget();
+                    translator.forget();
+                    dns.forget();
+                    detectUplink(network);
                     enforce(network, revision);
                     count(network);
                 }
@@ -192,8 +193,9 @@ public final class HostNetwork implements AutoCloseable {
     }
 
     private void enforce(NodeNetwork network, long cursor) {
+        Uplink current = uplink == null ? detectUplink(network) : uplink;
         try {
-            filter.apply(network, cursor);
+            filter.apply(network, current, cursor);
             isolated = true;
             conditions.clear("isolation_failed");
             firewall.apply(network);
@@ -202,8 +204,9 @@ public final class HostNetwork implements AutoCloseable {
             log.error("packet filter could not be loaded revision={}", cursor, e);
             conditions.set("isolation_failed", "the packet filter could not be loaded");
         }
+        boolean translating = translate(network);
         try {
-            names(network).use(Zone.of(network));
+            dns.apply(network, current, translating);
             conditions.clear("names_failed");
         } catch (CommandException | IOException e) {
             log.error("could not start the name server", e);
@@ -217,21 +220,55 @@ public final class HostNetwork implements AutoCloseable {
             conditions.set(
                     "segments_failed", "a VM network could not be created; check that the kernel supports VXLAN");
         }
-        translate(network);
     }
 
-    /** Runs the NAT64 translator only while an environment has IPv4 egress. */
-    private void translate(NodeNetwork network) {
+    private Uplink detectUplink(NodeNetwork network) {
+        Optional<Ipv6Prefix> known = Optional.ofNullable(uplink).flatMap(Uplink::providerNat64);
+        Uplink found =
+                Uplink.detect(NetworkNamespace.OWN, Subnet.parse(network.subnet()), () -> dns.providerNat64(known));
+        if (!found.equals(uplink)) {
+            log.info(
+                    "uplink detected ipv4={} ipv6={} nat64={}",
+                    found.ipv4(),
+                    found.ipv6(),
+                    found.providerNat64().map(Ipv6Prefix::toString).orElse("none"));
+        }
+        uplink = found;
+        return found;
+    }
+
+    /** Returns whether the translator runs. */
+    private boolean translate(NodeNetwork network) {
         try {
-            if (network.environments().stream().anyMatch(env -> Boolean.TRUE.equals(env.ipv4()))) {
-                translator.ensure(network.settings().mtu());
-            } else {
-                translator.remove();
-            }
+            translator.ensure(network.settings().mtu());
             conditions.clear("translation_failed");
+            return true;
         } catch (CommandException | IOException e) {
-            log.error("could not start NAT64, instances cannot reach IPv4", e);
-            conditions.set("translation_failed", "tayga could not be started; is it installed?");
+            log.error("could not start the translator between IPv4 and IPv6", e);
+            conditions.set(
+                    "translation_failed",
+                    "tayga could not be started, so instances reach each other only by IPv6; fix: apt-get install tayga");
+            return false;
+        }
+    }
+
+    /** Runs on the thread of a DNS query. */
+    private Optional<String> alias(String guest, Ipv6Prefix host) {
+        try {
+            if (!lock.tryLock(ALIAS_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                return Optional.empty();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(filter.alias(guest, host));
+        } catch (CommandException e) {
+            log.warn("could not add an IPv4 alias host={}", host, e);
+            return Optional.empty();
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -264,17 +301,6 @@ public final class HostNetwork implements AutoCloseable {
                 .toList();
     }
 
-    private NameServer names(NodeNetwork network) throws IOException {
-        NameServer running = names;
-        if (running == null) {
-            String address = Subnet.parse(network.subnet()).resolver();
-            NetworkNamespace.OWN.run("ip", "-6", "addr", "replace", address + "/128", "dev", "lo", "nodad");
-            running = NameServer.open(InetAddress.ofLiteral(address), DNS_PORT, Upstreams.ofHost(RESOLV_CONF));
-            names = running;
-        }
-        return running;
-    }
-
     /** Returns the overlay status for the heartbeat, or empty if the node is not in the mesh. */
     public Optional<ObjectNode> observed() {
         return mesh.map(own -> {
@@ -298,8 +324,8 @@ public final class HostNetwork implements AutoCloseable {
         device(device, runDir).remove();
         try {
             translator(nodeId, runDir).remove();
-        } catch (IOException e) {
-            log.warn("could not stop the NAT64 translator", e);
+        } catch (CommandException | IOException e) {
+            log.warn("could not stop the translator", e);
         }
         FilterScope scope = FilterScope.of(nodeId);
         new Segments(NetworkNamespace.OWN, nodeId, new TapGuard(NetworkNamespace.OWN, scope)).remove();
@@ -311,12 +337,7 @@ public final class HostNetwork implements AutoCloseable {
         new PacketFilter(NetworkNamespace.OWN, scope, List.of()).remove();
         new TapGuard(NetworkNamespace.OWN, scope).remove();
         if (!address.isEmpty()) {
-            String resolver = Subnet.of(Ipv6Prefix.parse(address)).resolver();
-            try {
-                NetworkNamespace.OWN.run("ip", "-6", "addr", "del", resolver + "/128", "dev", "lo");
-            } catch (CommandException e) {
-                log.info("resolver address was not set address={}", resolver);
-            }
+            NodeDns.release(Subnet.of(Ipv6Prefix.parse(address)));
         }
     }
 
@@ -326,11 +347,7 @@ public final class HostNetwork implements AutoCloseable {
         try {
             closed = true;
             closing.signalAll();
-            if (names != null) {
-                names.close();
-            }
-        } catch (IOException e) {
-            log.warn("name server could not be closed", e);
+            dns.close();
         } finally {
             lock.unlock();
         }

@@ -5,6 +5,8 @@ import dev.vt.agent.boot.BootResources;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
+import dev.vt.overlay.address.Ipv4Addresses;
+import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.filter.FilterScope;
 import dev.vt.overlay.filter.TapGuard;
 import dev.vt.overlay.segment.Segments;
@@ -53,6 +55,7 @@ public final class TapNetwork implements BootResources.Network {
     private static final Path NETWORK_DEVICES = Path.of("/sys/class/net");
     private static final Pattern FAILED_LINE = Pattern.compile("Command failed [^:]*:(\\d+)");
     private static final Path SYSCTL = Path.of("/proc/sys/net/ipv6/conf");
+    private static final Path IPV4_SYSCTL = Path.of("/proc/sys/net/ipv4");
 
     private final String nodeId;
     private final String alias;
@@ -103,13 +106,14 @@ public final class TapNetwork implements BootResources.Network {
         return mac.toString();
     }
 
-    /** Enables IPv6 forwarding and assigns the node's overlay address to the host. */
+    /** Enables forwarding and assigns the node's overlay address to the host. */
     public void prepareHost(Optional<String> nodeAddress) {
         try {
             keepRouterAdvertisements();
             Files.writeString(SYSCTL.resolve("all/forwarding"), "1");
+            Files.writeString(IPV4_SYSCTL.resolve("ip_forward"), "1");
         } catch (IOException e) {
-            log.warn("could not enable IPv6 forwarding", e);
+            log.warn("could not enable forwarding", e);
         }
         nodeAddress.ifPresent(address -> {
             try {
@@ -187,6 +191,9 @@ public final class TapNetwork implements BootResources.Network {
                 new Step("group", "link set dev " + tap + " group " + group)));
         try {
             Files.writeString(SYSCTL.resolve(tap).resolve("accept_ra"), "0");
+            // A guest sees the whole IPv4 range as its link, which every operating system can configure.
+            Files.writeString(IPV4_SYSCTL.resolve("conf/" + tap + "/proxy_arp"), "1");
+            Files.writeString(IPV4_SYSCTL.resolve("neigh/" + tap + "/proxy_delay"), "0");
         } catch (IOException e) {
             throw new BootException("network_setup_failed", "tap", e);
         }
@@ -205,10 +212,22 @@ public final class TapNetwork implements BootResources.Network {
         List<Step> steps = new ArrayList<>(before);
         steps.add(new Step("link", "link set dev " + tap + " mtu " + network.mtu() + " up"));
         steps.add(new Step("address", "addr replace " + GATEWAY + "/64 dev " + tap + " nodad"));
-        steps.add(new Step("route", "route replace " + address + "/128 dev " + tap));
-        steps.add(new Step(
-                "neighbour", "neigh replace " + address + " lladdr " + mac + " dev " + tap + " nud permanent"));
+        steps.addAll(routes(tap, address, mac));
+        Ipv4Addresses.ofGuest(Ipv6Prefix.parse(address)).ifPresent(ipv4 -> {
+            steps.add(new Step(
+                    "address",
+                    "addr replace " + Ipv4Addresses.GATEWAY + "/" + Ipv4Addresses.PREFIX_LENGTH + " dev " + tap
+                            + " scope link noprefixroute"));
+            steps.addAll(routes(tap, ipv4, mac));
+        });
         steps(steps);
+    }
+
+    private static List<Step> routes(String tap, String address, String mac) {
+        return List.of(
+                new Step("route", "route replace " + address + " dev " + tap),
+                new Step(
+                        "neighbour", "neigh replace " + address + " lladdr " + mac + " dev " + tap + " nud permanent"));
     }
 
     @Override
@@ -334,7 +353,7 @@ public final class TapNetwork implements BootResources.Network {
     private static void steps(List<Step> steps) {
         String batch = steps.stream().map(step -> step.command() + "\n").collect(Collectors.joining());
         try {
-            HostCommand.run(List.of("ip", "-6", "-batch", "-"), batch);
+            HostCommand.run(List.of("ip", "-batch", "-"), batch);
         } catch (CommandException e) {
             Matcher failed = FAILED_LINE.matcher(String.valueOf(e.getMessage()));
             int line = failed.find() ? Integer.parseInt(failed.group(1)) : 1;

@@ -22,7 +22,7 @@ class CloudInitTest {
                 .vm("own", 1)
                 .spec()));
         vm.set("network", Json.parse("""
-                {"address": "fd00::7", "gateway": "fe80::1", "mtu": 1420, "dns": ["fd00::53"], "search": ["vm.vt.internal"], "ports": [],
+                {"address": "fd00::101:0:0:7", "gateway": "fe80::1", "mtu": 1420, "dns": ["fd00::1:0:0:53"], "search": ["vm.vt.internal"], "ports": [],
                   "joined": [{"network_id": "net_1", "mac": "02:00:00:00:00:02", "mtu": 9000, "ipv6": "fd01::2/64", "ipv4": "10.9.0.2/24"}]}
                 """));
         WorkloadSpec spec = Json.MAPPER.treeToValue(vm, WorkloadSpec.class);
@@ -36,8 +36,9 @@ class CloudInitTest {
         assertThat(text(files, "network-config")).isEqualTo(Json.parse("""
                 {"version": 1, "config": [
                   {"type": "physical", "name": "eth0", "mac_address": "02:00:00:00:00:01", "mtu": 1420, "accept-ra": false, "subnets": [
-                    {"type": "static", "address": "fd00::7/128", "gateway": "fe80::1",
-                      "dns_nameservers": ["fd00::53"], "dns_search": ["vm.vt.internal"]}]},
+                    {"type": "static", "address": "fd00::101:0:0:7/128", "gateway": "fe80::1",
+                      "dns_nameservers": ["fd00::1:0:0:54", "100.64.15.254"], "dns_search": ["vm.vt.internal"]},
+                    {"type": "static", "address": "100.64.16.7/10", "gateway": "100.64.15.254"}]},
                   {"type": "physical", "name": "eth1", "mac_address": "02:00:00:00:00:02", "mtu": 9000, "accept-ra": false, "subnets": [
                     {"type": "static", "address": "fd01::2/64"},
                     {"type": "static", "address": "10.9.0.2/24"}]}]}

@@ -93,6 +93,7 @@ public record NodeNetwork(
      * @param masquerade whether outbound traffic uses the node's address even if the instance's is routable; absent:
      *     false
      * @param mail whether instances may connect to port 25 outside the cluster; absent: false
+     * @param allowedPrivateRanges the private prefixes of either family that instances may reach
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -107,8 +108,15 @@ public record NodeNetwork(
             int flowsPerInstance,
             int newFlowsPerSecond,
             @Nullable Boolean masquerade,
-            @Nullable Boolean mail) {
-        /** Creates settings that block outbound mail and do not force masquerading. */
+            @Nullable Boolean mail,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> allowedPrivateRanges) {
+        /** Documents of older servers have no allowed ranges. */
+        @SuppressWarnings("NullAway")
+        public Settings {
+            allowedPrivateRanges = allowedPrivateRanges == null ? List.of() : List.copyOf(allowedPrivateRanges);
+        }
+
+        /** Creates settings that block outbound mail and private ranges, and do not force masquerading. */
         public Settings(
                 int wireguardPort,
                 int mtu,
@@ -130,7 +138,8 @@ public record NodeNetwork(
                     flowsPerInstance,
                     newFlowsPerSecond,
                     null,
-                    null);
+                    null,
+                    List.of());
         }
     }
 
@@ -183,7 +192,7 @@ public record NodeNetwork(
      * @param internal whether its instances may reach each other
      * @param egress whether its instances may reach destinations outside the cluster
      * @param egressTo the allowed outside destinations; absent: all
-     * @param ipv4 whether outside IPv4 addresses are reachable through translation; absent: false
+     * @param ipv4 whether outside IPv4 addresses are reachable; absent: false
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)

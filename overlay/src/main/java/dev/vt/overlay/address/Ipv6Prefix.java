@@ -90,6 +90,16 @@ public final class Ipv6Prefix implements Comparable<Ipv6Prefix> {
         return new Ipv6Prefix(out, BITS);
     }
 
+    /** Returns the last bits of the first address, at most 63, as a number. */
+    long low(int bits) {
+        return new BigInteger(1, bytes).longValue() & (1L << bits) - 1;
+    }
+
+    /** @param group 0 to 7, from the left */
+    int group(int group) {
+        return (bytes[2 * group] & 0xff) << 8 | bytes[2 * group + 1] & 0xff;
+    }
+
     /**
      * Returns a prefix of the new length with one 16-bit group replaced.
      *

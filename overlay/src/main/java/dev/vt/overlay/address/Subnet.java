@@ -1,5 +1,7 @@
 package dev.vt.overlay.address;
 
+import java.util.Optional;
+
 /**
  * The overlay subnet {@code S}: the first /64 of the cluster's prefix. The fifth group divides it into node addresses,
  * service addresses and the nodes' instance blocks.
@@ -7,10 +9,10 @@ package dev.vt.overlay.address;
  * @param prefix a /64
  */
 public record Subnet(Ipv6Prefix prefix) {
-    private static final Ipv6Prefix UNIQUE_LOCAL = Ipv6Prefix.parse("fc00::/7");
     private static final int FIFTH = 4;
     private static final int EIGHTH = 7;
     private static final int RESOLVER = 0x53;
+    private static final int DUAL_STACK_RESOLVER = 0x54;
     private static final int FIRST_BLOCK = 0x100;
     private static final int LAST_BLOCK = 0xfdff;
 
@@ -36,7 +38,7 @@ public record Subnet(Ipv6Prefix prefix) {
 
     /** Returns whether this is a unique local prefix (RFC 4193), which is not routed on the internet. */
     public boolean isLocal() {
-        return UNIQUE_LOCAL.contains(prefix);
+        return PrivateRanges.IPV6.contains(prefix);
     }
 
     /** Returns {@code S:0::/80}, the nodes' own addresses. */
@@ -54,16 +56,24 @@ public record Subnet(Ipv6Prefix prefix) {
         return services().withGroup(EIGHTH, RESOLVER, 128).address();
     }
 
+    /**
+     * Returns {@code S:1::54}, the resolver for guests that also have IPv4. Only it gives them addresses that need the
+     * translator, so a guest with an older init never receives an address that it has no route to.
+     */
+    public String dualStackResolver() {
+        return services().withGroup(EIGHTH, DUAL_STACK_RESOLVER, 128).address();
+    }
+
     /** Returns whether an address is in the range of the nodes' instance blocks. */
     public boolean isInstance(Ipv6Prefix address) {
-        if (!prefix.contains(address)) {
-            return false;
-        }
-        for (int group = FIRST_BLOCK; group <= LAST_BLOCK; group += FIRST_BLOCK) {
-            if (prefix.withGroup(FIFTH, group, 72).contains(address)) {
-                return true;
-            }
-        }
-        return false;
+        return ordinal(address).isPresent();
+    }
+
+    /** Returns the ordinal of the node whose block contains an address. */
+    Optional<Integer> ordinal(Ipv6Prefix address) {
+        int block = address.group(FIFTH);
+        return prefix.contains(address) && block >= FIRST_BLOCK && block <= LAST_BLOCK
+                ? Optional.of(block - FIRST_BLOCK)
+                : Optional.empty();
     }
 }

@@ -1,6 +1,7 @@
 package dev.vt.overlay.filter;
 
 import dev.vt.kernel.Digests;
+import dev.vt.overlay.address.Ipv6Prefix;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -22,7 +23,12 @@ public record FilterScope(String table, int group) {
                 GROUPS | (hash[0] & 0xff) << 8 | (hash[1] & 0xff));
     }
 
-    /** Returns the interface group of the NAT64 device. */
+    /** Returns the /96 of the node's translator. It is a unique local prefix that never leaves the host. */
+    public Ipv6Prefix translatorPrefix() {
+        return Ipv6Prefix.parse("fd76:7464:6464:" + Integer.toHexString(group & 0xffff) + "::/96");
+    }
+
+    /** Returns the interface group of the translator's device. */
     public int translatorGroup() {
         return group + TO_TRANSLATOR;
     }

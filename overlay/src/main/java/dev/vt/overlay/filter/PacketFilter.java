@@ -3,17 +3,28 @@ package dev.vt.overlay.filter;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.node.NodeNetwork;
 import dev.vt.kernel.Json;
+import dev.vt.overlay.address.Ipv4Addresses;
+import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Translation;
+import dev.vt.overlay.translate.Aliases;
+import dev.vt.overlay.translate.Aliases.Alias;
+import dev.vt.overlay.translate.Uplink;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.NetworkNamespace;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loads a plan's table into nftables and reads its counters. Calls block for tens of milliseconds. Not thread-safe. */
+/**
+ * Loads a plan's table into nftables, adds aliases to it and reads its counters. Calls block for tens of milliseconds.
+ * Not thread-safe.
+ */
 public final class PacketFilter {
     private static final Logger log = LoggerFactory.getLogger(PacketFilter.class);
 
@@ -21,6 +32,8 @@ public final class PacketFilter {
     private final FilterScope scope;
     private final List<String> servers;
     private @Nullable NodeNetwork loaded;
+    private Uplink loadedUplink = Uplink.BOTH;
+    private @Nullable Aliases aliases;
     private long loadedRevision;
     private Map<String, Long> before = Map.of();
     private Map<String, Long> metered = Map.of();
@@ -33,17 +46,69 @@ public final class PacketFilter {
     }
 
     /**
-     * Replaces the table, unless this network is already loaded.
+     * Replaces the table, unless it is already loaded for this network and uplink.
      *
      * @throws dev.vt.runtime.host.HostCommand.CommandException if loading fails; the old table stays active
      */
-    public void apply(NodeNetwork network, long revision) {
-        if (!network.equals(loaded)) {
+    public void apply(NodeNetwork network, Uplink uplink, long revision) {
+        if (!network.equals(loaded) || !uplink.equals(loadedUplink)) {
             keepCounts();
-            namespace.run(List.of("nft", "-f", "-"), FilterTable.text(scope, network, servers, revision));
+            Ipv4Addresses members = Ipv4Addresses.of(network);
+            aliases().retainGuests(guest -> members.member(guest).isPresent());
+            namespace.run(
+                    List.of("nft", "-f", "-"),
+                    FilterTable.text(scope, network, servers, uplink, aliases().all(), revision));
             loaded = network;
+            loadedUplink = uplink;
             loadedRevision = revision;
         }
+    }
+
+    /**
+     * Returns the IPv4 address by which a guest reaches an IPv6 host, and adds it to the table if it is new.
+     *
+     * @throws dev.vt.runtime.host.HostCommand.CommandException if it could not be added
+     */
+    public String alias(String guest, Ipv6Prefix host) {
+        Optional<Alias> known = aliases().find(guest, host);
+        if (known.isPresent()) {
+            return known.get().address();
+        }
+        Alias alias = aliases().next(guest, host);
+        String map = " element inet " + scope.table() + " " + NatRules.ALIASES;
+        String removal = aliases().all().stream()
+                .filter(old -> old.guest().equals(guest) && old.address().equals(alias.address()))
+                .map(old -> "delete" + map + " { " + NatRules.element(scope, old) + " }\n")
+                .collect(Collectors.joining());
+        namespace.run(
+                List.of("nft", "-f", "-"), removal + "add" + map + " { " + NatRules.element(scope, alias) + " }\n");
+        aliases().add(alias);
+        return alias.address();
+    }
+
+    /** Reads the aliases of an earlier agent from the table once, because guests may have cached them. */
+    private Aliases aliases() {
+        if (aliases == null) {
+            aliases = new Aliases();
+            try {
+                Json.parse(namespace.run("nft", "-j", "list", "map", "inet", scope.table(), NatRules.ALIASES))
+                        .path("nftables")
+                        .valueStream()
+                        .flatMap(entry -> entry.path("map").path("elem").valueStream())
+                        .map(element -> new Alias(
+                                Translation.extract(address(element.at("/0/concat/0"))),
+                                Translation.extract(address(element.at("/0/concat/1"))),
+                                address(element.path(1))))
+                        .forEach(aliases::add);
+            } catch (HostCommand.CommandException absent) {
+                log.debug("no aliases in the packet filter", absent);
+            }
+        }
+        return aliases;
+    }
+
+    private static Ipv6Prefix address(JsonNode text) {
+        return Ipv6Prefix.parse(text.asText());
     }
 
     /** Returns whether the last loaded table is still active. Another program may have flushed it. */

@@ -6,13 +6,16 @@ import dev.vt.api.node.NodeNetwork.Destination;
 import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.api.node.NodeNetwork.RoutedPort;
+import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.PrivateRanges;
 import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.address.Translation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Paths {
     private static final Ipv6Prefix LINK_LOCAL = Ipv6Prefix.parse("fe80::/10");
+    private static final Ipv6Prefix GATEWAY = Translation.prefix(Ipv4Addresses.GATEWAY);
     private static final int MAIL = 25;
 
     private final Subnet subnet;
@@ -32,6 +36,8 @@ public final class Paths {
     private final Set<Target> proxied = new HashSet<>();
     private final Set<Allowance> allowances;
     private final Set<Ipv6Prefix> underlay = new HashSet<>();
+    private final List<Ipv6Prefix> opened;
+    private final Ipv4Addresses members;
 
     private record Target(Ipv6Prefix address, int port) {}
 
@@ -51,6 +57,10 @@ public final class Paths {
                 proxied.add(target);
             }
         }
+        this.opened = network.settings().allowedPrivateRanges().stream()
+                .map(Translation::prefix)
+                .toList();
+        this.members = Ipv4Addresses.of(network);
         this.allowances = Set.copyOf(network.allowances());
         network.underlay().forEach(address -> underlay.add(Translation.prefix(address)));
     }
@@ -59,17 +69,25 @@ public final class Paths {
      * Returns the rule that allows or drops a connection.
      *
      * @param from the /128 of an instance or a host
-     * @param to a /128
+     * @param to a /128; IPv4 is in {@link Translation#PREFIX}
      * @param port the TCP destination port
      */
     public Rule decide(Ipv6Prefix from, Ipv6Prefix to, int port) {
         if (subnet.nodes().contains(from)) {
             return fromHost(from, to, port);
         }
+        Optional<Ipv6Prefix> member = Optional.of(to)
+                .filter(Translation.PREFIX::contains)
+                .flatMap(ipv4 -> members.member(Translation.extract(ipv4)));
+        if (member.isPresent()) {
+            return decide(from, member.get(), port);
+        }
         if (LINK_LOCAL.contains(to)) {
             return Rule.PRIVATE_ADDRESS;
         }
-        if (to.address().equals(subnet.resolver())) {
+        if (to.address().equals(subnet.resolver())
+                || to.address().equals(subnet.dualStackResolver())
+                || to.equals(GATEWAY)) {
             return port == 53 ? Rule.DNS_QUERY : Rule.HOST_ACCESS;
         }
         if (subnet.nodes().contains(to) || subnet.services().contains(to) || underlay.contains(to)) {
@@ -98,13 +116,11 @@ public final class Paths {
         if (env == null || !env.egress()) {
             return Rule.EGRESS_DISABLED;
         }
-        if (Translation.PREFIX.contains(to)) {
-            if (!Boolean.TRUE.equals(env.ipv4())) {
-                return Rule.IPV4_DISABLED;
-            }
-            if (Translation.CLOSED.stream().anyMatch(closed -> closed.contains(to))) {
-                return Rule.PRIVATE_ADDRESS;
-            }
+        if (Translation.PREFIX.contains(to) && !Boolean.TRUE.equals(env.ipv4())) {
+            return Rule.IPV4_DISABLED;
+        }
+        if (PrivateRanges.contain(to) && opened.stream().noneMatch(range -> range.contains(to))) {
+            return Rule.PRIVATE_ADDRESS;
         }
         if (port == MAIL && !mail) {
             return Rule.SMTP;

@@ -10,7 +10,10 @@ public enum Rule {
     PROXY_PROTOCOL_PORT("p4", "only edges may reach a port whose route uses PROXY protocol v2", false),
     HOST_ACCESS("p5", "instances may not reach hosts", false),
     DNS_QUERY("p5_names", "DNS queries to the node's resolver are allowed", true),
-    PRIVATE_ADDRESS("p6", "instances may not reach link-local or private addresses", false),
+    PRIVATE_ADDRESS(
+            "p6",
+            "instances may not reach link-local addresses, nor private ones outside network.allowed_private_ranges",
+            false),
     VXLAN_OUTSIDE_MESH("s2", "VM network traffic is accepted only from the mesh", false),
     OWN_NODE("p7", "a node may reach its own instances", true),
     NETWORK_POLICY("p8", "a network policy allows the connection", true),

@@ -2,6 +2,7 @@ package dev.vt.overlay.filter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.kernel.Json;
+import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import dev.vt.runtime.host.NetworkNamespace;
@@ -37,17 +38,27 @@ public final class TapGuard {
      * @param mac six bytes in hex, separated by colons
      */
     String text(String tap, String mac, Ipv6Prefix address) {
-        return text(
-                tap,
-                List.of(
-                        "ether saddr != " + mac + " " + SPOOFED,
-                        "ether type { vlan, 0x88a8 } " + SPOOFED,
-                        "meta protocol != ip6 " + SPOOFED,
-                        "icmpv6 type { nd-router-advert, nd-redirect } " + SPOOFED,
-                        "udp dport { 546, 547 } " + SPOOFED,
-                        "ip6 saddr { " + address.address() + ", " + linkLocal(mac) + " } accept",
-                        "ip6 saddr :: icmpv6 type nd-neighbor-solicit accept",
-                        SPOOFED));
+        List<String> rules = link(mac, Ipv4Addresses.ofGuest(address).orElse(null));
+        rules.addAll(List.of(
+                "meta protocol != ip6 " + SPOOFED,
+                "icmpv6 type { nd-router-advert, nd-redirect } " + SPOOFED,
+                "udp dport { 546, 547 } " + SPOOFED,
+                "ip6 saddr { " + address.address() + ", " + linkLocal(mac) + " } accept",
+                "ip6 saddr :: icmpv6 type nd-neighbor-solicit accept",
+                SPOOFED));
+        return text(tap, rules);
+    }
+
+    /** Returns the rules for the frame itself and for IPv4. */
+    private static List<String> link(String mac, @Nullable String ipv4) {
+        List<String> rules = new ArrayList<>(
+                List.of("ether saddr != " + mac + " " + SPOOFED, "ether type { vlan, 0x88a8 } " + SPOOFED));
+        if (ipv4 != null) {
+            rules.add("meta protocol arp arp saddr ether " + mac + " arp saddr ip " + ipv4 + " accept");
+            rules.add("meta protocol ip udp dport { 67, 68 } " + SPOOFED);
+            rules.add("ip saddr " + ipv4 + " accept");
+        }
+        return rules;
     }
 
     /**
@@ -57,13 +68,7 @@ public final class TapGuard {
      * @param ipv4 null if the port has no IPv4 address
      */
     String text(String tap, String mac, Ipv6Prefix ipv6, @Nullable String ipv4) {
-        List<String> rules = new ArrayList<>(
-                List.of("ether saddr != " + mac + " " + SPOOFED, "ether type { vlan, 0x88a8 } " + SPOOFED));
-        if (ipv4 != null) {
-            rules.add("meta protocol arp arp saddr ether " + mac + " arp saddr ip " + ipv4 + " accept");
-            rules.add("meta protocol ip udp dport { 67, 68 } " + SPOOFED);
-            rules.add("ip saddr " + ipv4 + " accept");
-        }
+        List<String> rules = link(mac, ipv4);
         String linkLocal = linkLocal(mac);
         rules.addAll(List.of(
                 "meta protocol != ip6 " + SPOOFED,

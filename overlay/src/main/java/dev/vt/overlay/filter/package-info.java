@@ -6,7 +6,8 @@
  * <pre>
  * from a tap ─► table netdev vt_…, one chain per tap: only the instance's own addresses pass
  *            ─► table inet vt_…: chain forward ─► to an instance: chain to_ENV
- *                                             └─► from an instance: chain from_ENV, or chain egress
+ *                                             ├─► from an instance: chain from_ENV, or chain egress
+ *                                             └─► IPv4: chain egress, or the translator and then this chain again
  *                                chain input: only DNS and neighbour discovery from instances
  * </pre>
  *

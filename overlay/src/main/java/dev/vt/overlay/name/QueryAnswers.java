@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
@@ -38,10 +39,11 @@ final class QueryAnswers {
     }
 
     /**
+     * @param ipv4 whether the client can use the IPv4 addresses of members
      * @param query a standard query with one question, in the zone
      * @param rotation the round-robin offset into the list of addresses
      */
-    static Message answer(Zone zone, Ipv6Prefix client, Message query, int rotation) {
+    static Message answer(Zone zone, Ipv6Prefix client, boolean ipv4, Message query, int rotation) {
         Record question = query.getQuestion();
         Message out = reply(query, Rcode.NOERROR);
         out.getHeader().setFlag(Flags.AA);
@@ -61,15 +63,21 @@ final class QueryAnswers {
             return out;
         }
         List<String> addresses = rotated(found.addresses(), rotation);
+        List<String> ipv4Addresses = addresses.stream()
+                .filter(_ -> ipv4)
+                .flatMap(address -> zone.members().ipv4(Ipv6Prefix.parse(address)).stream())
+                .toList();
+        long ttl = zone.ttlSeconds();
         if (port.isPresent() && isAsked(question, Type.SRV)) {
             Name host = absolute(name);
-            out.addRecord(
-                    new SRVRecord(question.getName(), DClass.IN, zone.ttlSeconds(), 0, 0, port.get(), host),
-                    Section.ANSWER);
-            addresses.forEach(address -> out.addRecord(aaaa(host, address, zone.ttlSeconds()), Section.ADDITIONAL));
-        } else if (port.isEmpty() && isAsked(question, Type.AAAA)) {
-            addresses.forEach(
-                    address -> out.addRecord(aaaa(question.getName(), address, zone.ttlSeconds()), Section.ANSWER));
+            out.addRecord(new SRVRecord(question.getName(), DClass.IN, ttl, 0, 0, port.get(), host), Section.ANSWER);
+            addresses.forEach(address -> out.addRecord(aaaa(host, address, ttl), Section.ADDITIONAL));
+        }
+        if (port.isEmpty() && isAsked(question, Type.AAAA)) {
+            addresses.forEach(address -> out.addRecord(aaaa(question.getName(), address, ttl), Section.ANSWER));
+        }
+        if (port.isEmpty() && isAsked(question, Type.A)) {
+            ipv4Addresses.forEach(address -> out.addRecord(a(question.getName(), address, ttl), Section.ANSWER));
         }
         if (out.getSection(Section.ANSWER).isEmpty()) {
             out.addRecord(authority(zone), Section.AUTHORITY);
@@ -115,7 +123,11 @@ final class QueryAnswers {
         return out.subList(0, Math.min(MAX_ADDRESSES, out.size()));
     }
 
-    private static Record aaaa(Name owner, String address, long ttl) {
+    static Record a(Name owner, String address, long ttl) {
+        return new ARecord(owner, DClass.IN, ttl, InetAddress.ofLiteral(address));
+    }
+
+    static Record aaaa(Name owner, String address, long ttl) {
         try {
             return new AAAARecord(
                     owner, DClass.IN, ttl, InetAddress.ofLiteral(address).getAddress());

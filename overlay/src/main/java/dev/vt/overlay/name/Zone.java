@@ -4,6 +4,7 @@ import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodeNetwork.Allowance;
 import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.Member;
+import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,8 +28,9 @@ public final class Zone {
     public static final String NAME = "vt.internal";
 
     /** The zone before the first plan. */
-    public static final Zone EMPTY = new Zone(List.of(), List.of(), 1, 1);
+    public static final Zone EMPTY = new Zone(List.of(), List.of(), Ipv4Addresses.NONE, 1, 1);
 
+    private final Ipv4Addresses members;
     private final long ttlSeconds;
     private final long negativeTtlSeconds;
     private final Map<String, List<Name>> names = new HashMap<>();
@@ -63,7 +65,13 @@ public final class Zone {
         record Absent() implements Answer {}
     }
 
-    private Zone(List<Environment> environments, List<Allowance> allowances, long ttlSeconds, long negativeTtlSeconds) {
+    private Zone(
+            List<Environment> environments,
+            List<Allowance> allowances,
+            Ipv4Addresses members,
+            long ttlSeconds,
+            long negativeTtlSeconds) {
+        this.members = members;
         this.ttlSeconds = ttlSeconds;
         this.negativeTtlSeconds = negativeTtlSeconds;
         for (Environment env : environments) {
@@ -78,8 +86,8 @@ public final class Zone {
                         label(member.instanceId()) + ".i",
                         new Name(env.envId(), List.of(member.address()), Set.copyOf(member.ports())));
             }
-            byProcess.forEach((process, members) ->
-                    add(process + "." + env.label(), new Name(env.envId(), ready(members), ports(members))));
+            byProcess.forEach((process, replicas) ->
+                    add(process + "." + env.label(), new Name(env.envId(), ready(replicas), ports(replicas))));
         }
         for (Allowance allowance : allowances) {
             reachable
@@ -92,6 +100,7 @@ public final class Zone {
         return new Zone(
                 network.environments(),
                 network.allowances(),
+                Ipv4Addresses.of(network),
                 network.settings().dnsTtlS(),
                 network.settings().dnsNegativeTtlS());
     }
@@ -119,6 +128,10 @@ public final class Zone {
         return out;
     }
 
+    Ipv4Addresses members() {
+        return members;
+    }
+
     long ttlSeconds() {
         return ttlSeconds;
     }
@@ -144,8 +157,8 @@ public final class Zone {
                 .orElse(new Answer.Absent());
     }
 
-    /** Returns whether the client has IPv4 egress and therefore needs DNS64. */
-    boolean isTranslated(Ipv6Prefix client) {
+    /** Returns whether the client's environment may reach IPv4 hosts outside the cluster. */
+    boolean mayReachIpv4(Ipv6Prefix client) {
         Environment env = envs.get(envOf.getOrDefault(client, ""));
         return env != null && Boolean.TRUE.equals(env.ipv4());
     }

@@ -1,74 +1,103 @@
 package dev.vt.overlay.translate;
 
 import dev.vt.kernel.Json;
-import dev.vt.overlay.address.Translation;
+import dev.vt.overlay.address.Ipv4Addresses;
+import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.runtime.host.NetworkNamespace;
 import dev.vt.runtime.host.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the NAT64 translator {@code tayga} and manages its device. The process outlives the agent, which finds it again
- * by its identity file. Calls block for tens of milliseconds. Not thread-safe.
+ * Runs the translator {@code tayga} and manages its device and routes. The process outlives the agent, which finds it
+ * again by its identity file. Calls block for tens of milliseconds. Not thread-safe.
  */
 public final class Translator {
-    /** The IPv4 addresses of instances between translation and masquerading. They never leave this host (RFC 6598). */
-    public static final String POOL = "100.64.0.0/16";
-
     private static final Logger log = LoggerFactory.getLogger(Translator.class);
-    private static final String OWN = "100.64.0.1";
+
+    // Priorities of routing rules; the main table has 32766.
+    private static final int BEFORE_MAIN = 4600;
+    private static final int AFTER_MAIN = 46_000;
 
     private final NetworkNamespace namespace;
     private final String device;
     private final int group;
+    private final Ipv6Prefix prefix;
     private final Path directory;
     private final Path processFile;
+    private final Path configFile;
+    private boolean routed;
 
     /**
-     * @param group the device's interface group (ip-link(8)), by which the packet filter identifies it
+     * @param group the device's interface group (ip-link(8)), the number of its routing table, and the mark by which
+     *     the packet filter sends IPv4 packets to it
+     * @param prefix the /96 that translation adds and removes
      * @param runDir a directory that, like the process, does not survive a reboot
      */
-    public Translator(NetworkNamespace namespace, String device, int group, Path runDir) {
+    public Translator(NetworkNamespace namespace, String device, int group, Ipv6Prefix prefix, Path runDir) {
         this.namespace = namespace;
         this.device = device;
         this.group = group;
+        this.prefix = prefix;
         this.directory = runDir.resolve(device);
         this.processFile = directory.resolve("process.json");
+        this.configFile = directory.resolve("tayga.conf");
     }
 
     /**
-     * Starts the translator unless it is running.
+     * Starts the translator, unless it is running with the same settings.
      *
      * @throws IOException if it cannot be started, for example because it is not installed
-     * @throws dev.vt.runtime.host.HostCommand.CommandException if the device cannot be created
+     * @throws dev.vt.runtime.host.HostCommand.CommandException if the device or its routes cannot be created
      */
     public void ensure(int mtu) throws IOException {
-        if (process().map(ProcessIdentity::isAlive).orElse(false)) {
-            return;
-        }
-        remove();
-        Files.createDirectories(directory);
-        Path config = directory.resolve("tayga.conf");
-        Files.writeString(config, """
+        // tayga reads the MTU from its device, and only at start-up.
+        String config = """
+                # MTU %d
                 tun-device %s
                 ipv4-addr %s
                 prefix %s
-                dynamic-pool %s
-                data-dir %s
-                """.formatted(device, OWN, Translation.PREFIX, POOL, directory));
-        namespace.run("tayga", "--config", config.toString(), "--mktun");
-        namespace.run("ip", "link", "set", "dev", device, "group", Integer.toString(group));
-        namespace.run("ip", "link", "set", "dev", device, "mtu", Integer.toString(mtu), "up");
-        namespace.run("ip", "route", "replace", POOL, "dev", device);
-        namespace.run("ip", "-6", "route", "replace", Translation.PREFIX.toString(), "dev", device);
-        // Use a shell in the namespace, because /proc/sys/net belongs to the caller's namespace.
-        namespace.run("sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward");
-        Process process = new ProcessBuilder(
-                        namespace.command("setsid", "tayga", "--config", config.toString(), "--nodetach"))
+                """.formatted(mtu, device, Ipv4Addresses.TRANSLATOR, prefix);
+        boolean running = process().map(ProcessIdentity::isAlive).orElse(false)
+                && Files.exists(configFile)
+                && Files.readString(configFile).equals(config);
+        if (!running) {
+            start(config, mtu);
+        }
+        if (!routed) {
+            route();
+            routed = true;
+        }
+    }
+
+    /** Makes the next {@link #ensure} check the routes. systemd-networkd deletes foreign rules when it restarts. */
+    public void forget() {
+        routed = false;
+    }
+
+    private void start(String config, int mtu) throws IOException {
+        remove();
+        Files.createDirectories(directory);
+        Files.writeString(configFile, config);
+        namespace.run("tayga", "--config", configFile.toString(), "--mktun");
+        namespace.run("ip", "link", "set", "dev", device, "group", "" + group, "mtu", "" + mtu, "up");
+        // It parses the packets of guests, so it gives up root once it has opened the device.
+        Process process = new ProcessBuilder(namespace.command(
+                        "setsid",
+                        "tayga",
+                        "--config",
+                        configFile.toString(),
+                        "--nodetach",
+                        "--user",
+                        "nobody",
+                        "--group",
+                        "nogroup"))
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();
@@ -77,7 +106,40 @@ public final class Translator {
         if (identity.isPresent()) {
             Files.write(processFile, Json.bytes(identity.get()));
         }
-        log.info("NAT64 translator started device={} pid={}", device, process.pid());
+        log.info("translator started device={} pid={}", device, process.pid());
+    }
+
+    /**
+     * Routes marked packets to the translator, and the packets of guests for which the host has no route. The second
+     * rule also lets replies pass the reverse path check on a host without IPv4.
+     */
+    private void route() {
+        // The reverse path of a reply is not this device. The loose check accepts that, if the device has an address.
+        // Use a shell in the namespace, because /proc/sys/net belongs to the caller's namespace.
+        namespace.run("sh", "-c", "echo 2 > /proc/sys/net/ipv4/conf/" + device + "/rp_filter");
+        String script = """
+                address replace %5$s/32 dev %1$s scope link
+                route replace %2$s dev %1$s
+                route replace %3$s/32 dev %1$s
+                route replace 0.0.0.0/0 dev %1$s table %4$d
+                """.formatted(device, prefix, Ipv4Addresses.NAT64_SOURCE, group, Ipv4Addresses.GATEWAY);
+        List<Integer> present = rules();
+        if (!present.contains(BEFORE_MAIN)) {
+            script += "rule add priority %d fwmark %d table %d\n".formatted(BEFORE_MAIN, group, group);
+        }
+        if (!present.contains(AFTER_MAIN)) {
+            script += "rule add priority %d from %s table %d\n".formatted(AFTER_MAIN, Ipv4Addresses.RANGE, group);
+        }
+        namespace.run(List.of("ip", "-batch", "-"), script);
+    }
+
+    /** Returns the priorities of the rules that lead to the translator's table. */
+    private List<Integer> rules() {
+        return Json.parse(namespace.run("ip", "-j", "rule", "show"))
+                .valueStream()
+                .filter(rule -> rule.path("table").asText().equals(Integer.toString(group)))
+                .map(rule -> rule.path("priority").asInt())
+                .toList();
     }
 
     private Optional<ProcessIdentity> process() throws IOException {
@@ -86,10 +148,16 @@ public final class Translator {
                 : Optional.empty();
     }
 
-    /** Stops the translator and removes its device, if they exist. */
+    /** Stops the translator and removes its device and routes, if they exist. */
     public void remove() throws IOException {
+        routed = false;
         process().ifPresent(ProcessIdentity::kill);
         Files.deleteIfExists(processFile);
         namespace.removeDevice(device);
+        namespace.run(
+                List.of("ip", "-batch", "-"),
+                rules().stream()
+                        .map(priority -> "rule del priority " + priority + " table " + group + "\n")
+                        .collect(Collectors.joining()));
     }
 }

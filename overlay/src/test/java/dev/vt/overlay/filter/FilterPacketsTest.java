@@ -10,10 +10,9 @@ import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.api.node.NodeNetwork.RoutedPort;
 import dev.vt.overlay.Networks;
 import dev.vt.overlay.address.Ipv6Prefix;
-import dev.vt.overlay.translate.Translator;
+import dev.vt.overlay.translate.Uplink;
 import dev.vt.runtime.host.NetworkNamespace;
 import dev.vt.testkit.host.TestHosts;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +28,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks that real packets behave as {@link Paths} predicts, for random environments, routes and policies. Host 1 is
@@ -69,7 +67,7 @@ class FilterPacketsTest {
             int dropped = 0;
             for (int table = 0; table < TABLES; table++) {
                 NodeNetwork network = network(random, hosts);
-                filter.apply(network, table + 1);
+                filter.apply(network, Uplink.BOTH, table + 1);
                 Paths paths = new Paths(network);
                 Map<String, Set<String>> expected = new TreeMap<>();
                 Map<String, Future<Set<String>>> seen = new TreeMap<>();
@@ -106,7 +104,7 @@ class FilterPacketsTest {
                     new Environment("env_b", "b.app.org", true, true, List.of(member("g2"))));
             List<RoutedPort> routed = List.of(new RoutedPort(address("g2"), 90, false));
             Allowance allowance = new Allowance("env_a", "env_b", 90);
-            filter.apply(Networks.of(List.of(), envs, routed, List.of(allowance), List.of()), 1);
+            filter.apply(Networks.of(List.of(), envs, routed, List.of(allowance), List.of()), Uplink.BOTH, 1);
             probe.echo(hosts.guestCommand("g2"), 90);
             probe.echo(hosts.command(2), 90);
             try (TcpProbe.Connection neighbour = probe.open(hosts.guestCommand("g1"), address("g2"), 90);
@@ -115,7 +113,7 @@ class FilterPacketsTest {
                 assertThat(List.of(neighbour.isEchoed(), outside.isEchoed(), edge.isEchoed()))
                         .containsExactly(true, true, true);
 
-                filter.apply(Networks.of(List.of(), envs, routed, List.of(), List.of()), 2);
+                filter.apply(Networks.of(List.of(), envs, routed, List.of(), List.of()), Uplink.BOTH, 2);
 
                 assertThat(List.of(neighbour.isEchoed(), outside.isEchoed(), edge.isEchoed()))
                         .containsExactly(false, true, true);
@@ -123,7 +121,7 @@ class FilterPacketsTest {
 
                 List<Environment> closed =
                         List.of(new Environment("env_a", "a.app.org", true, false, List.of(member("g1"))), envs.get(1));
-                filter.apply(Networks.of(List.of(), closed, List.of(), List.of(), List.of()), 3);
+                filter.apply(Networks.of(List.of(), closed, List.of(), List.of(), List.of()), Uplink.BOTH, 3);
 
                 assertThat(List.of(outside.isEchoed(), edge.isEchoed()))
                         .as("an edge ends its connections itself when their route goes")
@@ -135,49 +133,6 @@ class FilterPacketsTest {
                 assertThat(metered.receivedBytes()).isPositive();
                 assertThat(filter.traffic().get("env_b")).isEqualTo(new Traffic(0, 0, 0));
             }
-        }
-    }
-
-    /** Uses global addresses, because no others are translated. They exist only in these namespaces. */
-    @Test
-    void anInstanceReachesIpv4WhereItMay(@TempDir Path runDir) throws Exception {
-        try (TestHosts hosts = new TestHosts("vto-p4", 2);
-                TcpProbe probe = new TcpProbe()) {
-            wire(hosts, probe);
-            hosts.run(1, "ip", "addr", "add", "8.1.1.1/24", "dev", "eth0");
-            hosts.run(2, "ip", "addr", "add", "8.1.1.2/24", "dev", "eth0");
-            hosts.run(2, "ip", "addr", "add", "8.1.1.3/24", "dev", "eth0");
-            NetworkNamespace node = new NetworkNamespace(hosts.host(1));
-            PacketFilter filter = new PacketFilter(node, SCOPE, List.of());
-            NodeNetwork network = Networks.of(
-                    List.of(),
-                    List.of(
-                            new Environment("env_a", "a.app.org", true, true, null, true, List.of(member("g1"))),
-                            new Environment("env_b", "b.app.org", true, true, List.of(member("g2")))),
-                    List.of(),
-                    List.of(),
-                    List.of("8.1.1.3"));
-            filter.apply(network, 1);
-            Translator translator = new Translator(node, "vtnat", SCOPE.translatorGroup(), runDir);
-            try {
-                translator.ensure(1420);
-                translator.ensure(1420);
-                List<String> targets = List.of(
-                        "64:ff9b::801:102|80", "64:ff9b::801:102|25", "64:ff9b::801:103|80", "64:ff9b::801:101|80");
-
-                assertThat(TcpProbe.connect(hosts.guestCommand("g1"), "1.5", targets))
-                        .as("not port 25, not a host of the cluster, not the node itself")
-                        .containsExactly("64:ff9b::801:102|80");
-                assertThat(TcpProbe.connect(hosts.guestCommand("g2"), "1.5", targets))
-                        .isEmpty();
-                assertThat(filter.drops().get("e3_closed")).isPositive();
-                assertThat(new Paths(network)
-                                .decide(Ipv6Prefix.parse(address("g1")), Ipv6Prefix.parse("64:ff9b::801:103"), 80))
-                        .isEqualTo(Rule.HOST_ACCESS);
-            } finally {
-                translator.remove();
-            }
-            assertThat(node.hasDevice("vtnat")).isFalse();
         }
     }
 

@@ -8,6 +8,9 @@ import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.api.node.NodeNetwork.RoutedPort;
 import dev.vt.overlay.Networks;
+import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.translate.Aliases.Alias;
+import dev.vt.overlay.translate.Uplink;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,6 +49,8 @@ class FilterTableTest {
                 FilterScope.of("node_01k9zj3v8q7h2m4n5p6r7s8t9v"),
                 network,
                 List.of("fd99::5", "192.0.2.5", "fd99::1"),
+                Uplink.BOTH,
+                List.of(new Alias("100.64.16.1", "100.64.8.1", Ipv6Prefix.parse("2001:db8::6"))),
                 48213);
 
         if (Boolean.getBoolean("vt.golden.write")) {
@@ -60,6 +65,8 @@ class FilterTableTest {
         assertThat(FilterTable.text(
                         FilterScope.of("node_01k9zj3v8q7h2m4n5p6r7s8t9v"),
                         Networks.of(List.of(), List.of()),
+                        List.of(),
+                        Uplink.BOTH,
                         List.of(),
                         1))
                 .contains("ip6 daddr fd00::/64 counter name p2 drop");

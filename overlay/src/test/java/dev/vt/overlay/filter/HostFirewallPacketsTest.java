@@ -6,6 +6,7 @@ import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.kernel.HostFirewalls;
 import dev.vt.overlay.Networks;
+import dev.vt.overlay.translate.Uplink;
 import dev.vt.runtime.host.NetworkNamespace;
 import dev.vt.testkit.host.TestHosts;
 import java.util.List;
@@ -50,7 +51,7 @@ class HostFirewallPacketsTest {
         List<Environment> environments = List.of(
                 new Environment("env_a", "a.app.org", true, true, List.of(member(OWN), member(NEIGHBOUR))),
                 new Environment("env_b", "b.app.org", true, true, List.of(member(STRANGER))));
-        new PacketFilter(node, SCOPE, List.of()).apply(Networks.of(environments, List.of()), 1);
+        new PacketFilter(node, SCOPE, List.of()).apply(Networks.of(environments, List.of()), Uplink.BOTH, 1);
         assertThat(reached()).containsExactlyInAnyOrderElementsOf(ALLOWED);
     }
 

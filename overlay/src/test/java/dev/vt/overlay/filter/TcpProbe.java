@@ -25,14 +25,14 @@ final class TcpProbe implements AutoCloseable {
             sys.stdin.read()
             """;
     private static final String CONNECT = """
-            import select, socket, sys, time
+            import errno, select, socket, sys, time
             waiting = {}
             for target in sys.argv[2:]:
                 address, port = target.split('|')
-                s = socket.socket(socket.AF_INET6)
+                s = socket.socket(socket.AF_INET6 if ':' in address else socket.AF_INET)
                 s.setblocking(False)
-                s.connect_ex((address, int(port)))
-                waiting[s] = target
+                if s.connect_ex((address, int(port))) in (0, errno.EINPROGRESS):
+                    waiting[s] = target
             end = time.monotonic() + float(sys.argv[1])
             while waiting and time.monotonic() < end:
                 _, ready, _ = select.select([], list(waiting), [], 0.02)
@@ -66,6 +66,8 @@ final class TcpProbe implements AutoCloseable {
                     print('heard' if s.recv(1) == b'x' else 'ended', flush=True)
                 except TimeoutError:
                     print('silence', flush=True)
+                except ConnectionResetError:
+                    print('ended', flush=True)
             """;
     private final List<Process> listeners = new ArrayList<>();
 

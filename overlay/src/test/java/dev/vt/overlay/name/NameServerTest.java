@@ -8,6 +8,7 @@ import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.overlay.Networks;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.translate.Uplink;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -19,13 +20,13 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
-import org.xbill.DNS.ARecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Message;
@@ -192,19 +193,23 @@ class NameServerTest {
 
     @Test
     void itAnswersOverUdpAndTcpAndTakesNewNames() throws Exception {
-        try (NameServer server = NameServer.open(LOOPBACK, 0, List.of())) {
+        Resolver resolver = resolver();
+        try (NameServer server = NameServer.open(LOOPBACK, 0, resolver, false)) {
             assertThat(udp(server, query("web.e.a.o.vt.internal.")).getRcode()).isEqualTo(Rcode.NXDOMAIN);
 
-            server.use(Zone.of(Networks.of(
-                    List.of(new Environment(
-                            "env_a",
-                            "e.a.o",
-                            true,
-                            true,
-                            List.of(
-                                    new Member("inst_me", "me", "::1", true, List.of()),
-                                    new Member("inst_w", "web", WEB.address(), true, List.of())))),
-                    List.of())));
+            resolver.use(
+                    Zone.of(Networks.of(
+                            List.of(new Environment(
+                                    "env_a",
+                                    "e.a.o",
+                                    true,
+                                    true,
+                                    List.of(
+                                            new Member("inst_me", "me", "::1", true, List.of()),
+                                            new Member("inst_w", "web", WEB.address(), true, List.of())))),
+                            List.of())),
+                    Uplink.BOTH,
+                    true);
 
             assertThat(addresses(udp(server, query("web.e.a.o.vt.internal.")))).containsExactly(WEB.address());
             assertThat(addresses(tcp(server, query("web.e.a.o.vt.internal.")))).containsExactly(WEB.address());
@@ -218,7 +223,7 @@ class NameServerTest {
     void otherNamesGoUpstream() throws Exception {
         try (DatagramSocket upstream = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0));
                 NameServer server = NameServer.open(
-                        LOOPBACK, 0, List.of(new InetSocketAddress(LOOPBACK, upstream.getLocalPort())))) {
+                        LOOPBACK, 0, resolver(new InetSocketAddress(LOOPBACK, upstream.getLocalPort())), false)) {
             Thread.ofVirtual().start(() -> answerOnce(upstream));
 
             Message answer = udp(server, query("example.org."));
@@ -229,32 +234,13 @@ class NameServerTest {
     }
 
     @Test
-    void aNameWithoutIpv6GetsTranslatedAddressesForWhoReachesIpv4() throws Exception {
-        Message query = query("four.example.org.");
-        Message none = QueryAnswers.reply(query, Rcode.NOERROR);
-        Message asked = Dns64.question(query, none).orElseThrow();
-        assertThat(asked.getQuestion().getType()).isEqualTo(Type.A);
-        Message ipv4 = QueryAnswers.reply(asked, Rcode.NOERROR);
-        ipv4.addRecord(
-                new ARecord(asked.getQuestion().getName(), DClass.IN, 60, InetAddress.ofLiteral("8.8.4.4")),
-                Section.ANSWER);
-
-        Message answer = Dns64.answer(query, ipv4);
-
-        assertThat(addresses(answer)).containsExactly("64:ff9b::808:404");
-        assertThat(answer.getHeader().getID()).isEqualTo(query.getHeader().getID());
-        assertThat(Dns64.question(query, answer)).as("it has addresses").isEmpty();
-        assertThat(Dns64.question(query, QueryAnswers.reply(query, Rcode.NXDOMAIN)))
-                .isEmpty();
-    }
-
-    @Test
     void withoutAnAnswerFromUpstreamTheServerSaysSo() throws Exception {
         int closed;
         try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {
             closed = socket.getLocalPort();
         }
-        try (NameServer server = NameServer.open(LOOPBACK, 0, List.of(new InetSocketAddress(LOOPBACK, closed)))) {
+        try (NameServer server =
+                NameServer.open(LOOPBACK, 0, resolver(new InetSocketAddress(LOOPBACK, closed)), false)) {
             assertThat(udp(server, query("example.org.")).getRcode()).isEqualTo(Rcode.SERVFAIL);
         }
     }
@@ -274,12 +260,16 @@ class NameServerTest {
 
     @Property(tries = 200)
     void whateverArrivesTheServerGoesOn(@ForAll @Size(max = 200) byte[] bytes) throws Exception {
-        try (NameServer server = NameServer.open(LOOPBACK, 0, List.of());
+        try (NameServer server = NameServer.open(LOOPBACK, 0, resolver(), false);
                 DatagramSocket socket = new DatagramSocket()) {
             socket.send(new DatagramPacket(bytes, bytes.length, new InetSocketAddress(LOOPBACK, server.port())));
 
             assertThatCode(() -> udp(server, query("web.e.a.o.vt.internal."))).doesNotThrowAnyException();
         }
+    }
+
+    private static Resolver resolver(InetSocketAddress... upstreams) {
+        return new Resolver(List.of(upstreams), (guest, host) -> Optional.empty());
     }
 
     private static void answerOnce(DatagramSocket upstream) {
@@ -295,7 +285,7 @@ class NameServerTest {
     }
 
     private static Message ask(Zone zone, Ipv6Prefix asker, String name, int type, int rotation) {
-        return QueryAnswers.answer(zone, asker, query(name, type), rotation);
+        return QueryAnswers.answer(zone, asker, false, query(name, type), rotation);
     }
 
     private static Message query(String name) {

@@ -147,16 +147,31 @@ public record GuestConfig(
             int mtu,
             List<String> dns,
             List<String> search,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Joined> joined) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Joined> joined,
+
+            @JsonProperty("x_ipv4") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Ipv4 ipv4) {
         public Network {
             dns = List.copyOf(dns);
             search = List.copyOf(search);
             joined = List.copyOf(joined);
         }
 
-        /** With {@code eth0} only. */
+        /** With only IPv6 on {@code eth0}. */
         public Network(String address, String gateway, int mtu, List<String> dns, List<String> search) {
-            this(address, gateway, mtu, dns, search, List.of());
+            this(address, gateway, mtu, dns, search, List.of(), null);
+        }
+    }
+
+    /**
+     * The IPv4 settings of {@code eth0}. An older init ignores them.
+     *
+     * @param address with prefix length
+     * @param dns addresses of either family, which replace the network's resolvers
+     */
+    public record Ipv4(String address, String gateway, List<String> dns) {
+        public Ipv4 {
+            dns = List.copyOf(dns);
         }
     }
 

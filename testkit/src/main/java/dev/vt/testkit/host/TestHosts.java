@@ -62,6 +62,14 @@ public final class TestHosts implements AutoCloseable {
         in(name, "ip", "-6", "route", "add", "default", "via", "fe80::1", "dev", "eth0");
     }
 
+    /** Gives a guest an IPv4 address, reached by a /32 route, and a default route. */
+    public void addGuestIpv4(int n, String name, String address, String gateway) {
+        run(n, "ip", "addr", "add", gateway + "/32", "dev", name, "scope", "link");
+        run(n, "ip", "route", "add", address + "/32", "dev", name);
+        in(name, "ip", "addr", "add", address + "/32", "dev", "eth0");
+        in(name, "ip", "route", "add", "default", "via", gateway, "dev", "eth0", "onlink");
+    }
+
     /** Returns the command line that runs {@code argv} in the guest. */
     public List<String> guestCommand(String name, String... argv) {
         List<String> out = new ArrayList<>(List.of("ip", "netns", "exec", name(name)));

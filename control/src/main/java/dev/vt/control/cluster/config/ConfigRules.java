@@ -12,7 +12,7 @@ import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.images.client.PrivateHosts;
 import dev.vt.kernel.lease.LeaseSettings;
-import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Translation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -91,6 +91,13 @@ final class ConfigRules {
                 .filter(each -> !isDestination(each))
                 .forEach(each -> out.add(new Violation(
                         "invalid", "network.egress_list", each + " is not of the form [prefix]:port", null)));
+        network.allowedPrivateRanges().stream()
+                .filter(each -> !isPrefix(each))
+                .forEach(each -> out.add(new Violation(
+                        "invalid",
+                        "network.allowed_private_ranges",
+                        each + " is not a prefix such as 192.168.1.0/24 or fd12::/64",
+                        null)));
         addresses(out, network.ipv4Pool(), "network.ipv4_pool");
         addresses(out, network.ipv4Excluded(), "network.ipv4_excluded");
         config.registry().privateHosts().stream()
@@ -143,9 +150,13 @@ final class ConfigRules {
 
     private static boolean isDestination(String text) {
         int end = text.lastIndexOf("]:");
+        return isPrefix(text.substring(1, end)) && Integer.parseInt(text.substring(end + 2)) <= 65_535;
+    }
+
+    private static boolean isPrefix(String text) {
         try {
-            Ipv6Prefix.parse(text.substring(1, end));
-            return Integer.parseInt(text.substring(end + 2)) <= 65_535;
+            Translation.prefix(text);
+            return true;
         } catch (IllegalArgumentException e) {
             return false;
         }

@@ -1,9 +1,16 @@
 package dev.vt.control.compute.placement;
 
+import static dev.vt.overlay.address.Ipv4Addresses.PER_NODE;
+
+import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.scheduler.view.FreeAddresses;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 
 /**
  * Divides the cluster's IPv6 prefix into one block per node. The node with the address {@code S:0::<ordinal>} owns the
@@ -45,10 +52,41 @@ final class AddressBlocks {
         return number;
     }
 
-    /** Numbers are allocated in sequence and never reused, so the address cooldown always holds. */
-    static FreeAddresses from(String nodeOverlayIpv6, long next) {
-        List<FreeAddresses.Range> ranges =
-                next > LAST_NUMBER ? List.of() : List.of(new FreeAddresses.Range(next, LAST_NUMBER));
-        return new FreeAddresses(ofNode(nodeOverlayIpv6), ranges);
+    /** Returns the block that contains an address, in a form that can be compared. */
+    static String ofGuest(String overlayIpv6) {
+        return Ipv6Prefix.parse(overlayIpv6).truncated(80).toString();
+    }
+
+    /** Returns whether one round of placements could reach a number whose IPv4 address was allocated before. */
+    static boolean mayRepeat(long next) {
+        return next >= PER_NODE / 2;
+    }
+
+    /**
+     * Returns the numbers to allocate next. They are allocated in sequence and never reused, so the address cooldown
+     * always holds. IPv4 addresses repeat, so a number is skipped while another guest has its IPv4 address.
+     *
+     * @param held the addresses in use by {@link #ofGuest block}; needed only if {@link #mayRepeat}
+     */
+    static FreeAddresses from(String nodeOverlayIpv6, long next, Map<String, List<String>> held) {
+        String block = ofNode(nodeOverlayIpv6);
+        if (!mayRepeat(next)) {
+            return new FreeAddresses(block, List.of(new FreeAddresses.Range(next, PER_NODE - 1)));
+        }
+        long[] skipped = held.getOrDefault(ofGuest(block), List.of()).stream()
+                .mapToLong(address -> next + Math.floorMod(number(address) - next, PER_NODE))
+                .sorted()
+                .toArray();
+        List<FreeAddresses.Range> ranges = new ArrayList<>();
+        long first = next;
+        for (long end : LongStream.concat(Arrays.stream(skipped), LongStream.of(next + PER_NODE))
+                .toArray()) {
+            long last = Math.min(end - 1, LAST_NUMBER);
+            if (first <= last) {
+                ranges.add(new FreeAddresses.Range(first, last));
+            }
+            first = end + 1;
+        }
+        return new FreeAddresses(block, ranges);
     }
 }

@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -393,10 +394,20 @@ final class SnapshotReader {
                 .map((row, context) -> usage(row))
                 .collect(Collectors.toMap(Usage::nodeId, each -> each));
         Map<String, Resources> incoming = vms.incoming(handle);
+        Map<String, List<String>> held = heldAddresses(handle, usage.values());
         return Nodes.all(handle).stream()
-                .flatMap(node -> Stream.ofNullable(usage.get(node.id())).map(used -> node(node, used)))
+                .flatMap(node -> Stream.ofNullable(usage.get(node.id())).map(used -> node(node, used, held)))
                 .map(node -> incoming.containsKey(node.id()) ? node.plus(incoming.get(node.id()), 1) : node)
                 .toList();
+    }
+
+    /** Returns the addresses in use by block, or none while no node's IPv4 addresses are close to repeating. */
+    private static Map<String, List<String>> heldAddresses(Handle handle, Collection<Usage> nodes) {
+        return nodes.stream().noneMatch(node -> AddressBlocks.mayRepeat(node.nextAddress()))
+                ? Map.of()
+                : handle.createQuery("SELECT address FROM ipam WHERE released_at IS NULL")
+                        .mapTo(String.class)
+                        .collect(Collectors.groupingBy(AddressBlocks::ofGuest));
     }
 
     private record Usage(String nodeId, Resources reserved, int instances, int bootFailures, long nextAddress) {}
@@ -434,7 +445,7 @@ final class SnapshotReader {
                 .toList();
     }
 
-    private NodeView node(Node node, Usage usage) {
+    private NodeView node(Node node, Usage usage, Map<String, List<String>> held) {
         JsonNode inventory = node.inventoryJson();
         String arch = inventory.path("arch").asText();
         Map<String, String> labels = new HashMap<>(node.labels());
@@ -461,6 +472,6 @@ final class SnapshotReader {
                 usage.reserved(),
                 usage.instances(),
                 usage.bootFailures(),
-                AddressBlocks.from(node.overlayIpv6(), usage.nextAddress()));
+                AddressBlocks.from(node.overlayIpv6(), usage.nextAddress(), held));
     }
 }

@@ -7,6 +7,7 @@ import dev.vt.api.node.NodeNetwork.Destination;
 import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Translation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * The outside destinations that instances may reach. Equal values grant the same access.
  *
  * @param destinations sorted and distinct; empty unless the mode is {@code LIST}
- * @param ipv4 whether IPv4 addresses are also reachable, through NAT64 on the node
+ * @param ipv4 whether IPv4 addresses are reachable too
  */
 public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
     /** The egress mode that users set. */
@@ -36,11 +37,13 @@ public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
         }
     }
 
+    /** The stored and API value for "IPv4 is reachable", by whichever path the node takes. */
     static final String NAT64 = "nat64";
+
     static final String OFF = "off";
 
     /** The default for an environment. */
-    public static final Egress INTERNET = new Egress(Mode.INTERNET, List.of(), false);
+    public static final Egress INTERNET = new Egress(Mode.INTERNET, List.of(), true);
 
     private static final Egress NONE = new Egress(Mode.NONE, List.of(), false);
 
@@ -65,7 +68,7 @@ public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
     private static Destination destination(String text) {
         int end = text.lastIndexOf("]:");
         return new Destination(
-                Ipv6Prefix.parse(text.substring(1, end)).toString(), Integer.parseInt(text.substring(end + 2)));
+                Translation.prefix(text.substring(1, end)).toString(), Integer.parseInt(text.substring(end + 2)));
     }
 
     /** Returns the intersection with a limit. Two prefixes are always either disjoint or nested. */

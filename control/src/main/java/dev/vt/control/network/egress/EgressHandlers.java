@@ -91,7 +91,7 @@ final class EgressHandlers {
     private static Egress checked(Body body) {
         List<Rule> rules = Objects.requireNonNullElse(body.rules(), List.of());
         boolean lists = "list".equals(body.mode());
-        String ipv4 = Objects.requireNonNullElse(body.ipv4(), Egress.OFF);
+        String ipv4 = Objects.requireNonNullElse(body.ipv4(), Egress.NAT64);
         Checks checks = new Checks()
                 .oneOf("/mode", body.mode(), Set.of("internet", "list", "none"))
                 .oneOf("/ipv4", ipv4, Set.of(Egress.OFF, Egress.NAT64))
@@ -102,7 +102,10 @@ final class EgressHandlers {
             Rule rule = rules.get(i);
             Integer port = rule.port();
             Optional<Ipv6Prefix> prefix = prefix(rule.cidr());
-            checks.that(prefix.isPresent(), "/rules/" + i + "/cidr", "must be a prefix, such as 2001:db8::/32")
+            checks.that(
+                            prefix.isPresent(),
+                            "/rules/" + i + "/cidr",
+                            "must be a prefix, such as 192.0.2.0/24 or 2001:db8::/32")
                     .between("/rules/" + i + "/port", port == null ? null : port.longValue(), 1, MAX_PORTS);
             if (prefix.isPresent() && port != null) {
                 destinations.add(new Destination(prefix.get().toString(), port));

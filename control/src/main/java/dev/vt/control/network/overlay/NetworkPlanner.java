@@ -127,7 +127,8 @@ final class NetworkPlanner {
                 config.flowsPerInstance(),
                 config.newFlowsPerSecond(),
                 config.egressNat().equals("always") ? true : null,
-                config.egressMail() ? true : null);
+                config.egressMail() ? true : null,
+                config.allowedPrivateRanges());
     }
 
     private static int seconds(Duration duration) {

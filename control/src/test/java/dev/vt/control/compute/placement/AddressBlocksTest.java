@@ -1,37 +1,31 @@
 package dev.vt.control.compute.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.vt.scheduler.view.FreeAddresses;
+import dev.vt.scheduler.view.FreeAddresses.Range;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AddressBlocksTest {
+    private static final String NODE = "fd00::1";
+
     @Test
-    void aNodesOrdinalGivesItsBlock() {
-        assertThat(AddressBlocks.from("fd12:3456:789a::1", 1).address(1)).isEqualTo("fd12:3456:789a:0:101::1");
-        assertThat(AddressBlocks.from("fd12:3456:789a::ff", 1).address(1)).isEqualTo("fd12:3456:789a:0:1ff::1");
-        assertThat(AddressBlocks.from("fd12:3456:789a:7::2", 1).address(0x1_0000_0001L))
-                .isEqualTo("fd12:3456:789a:7:102:1:0:1");
+    void aYoungNodeAllocatesInSequenceUntilIpv4AddressesWouldRepeat() {
+        assertThat(AddressBlocks.from(NODE, 7, Map.of()).ranges()).containsExactly(new Range(7, 4095));
     }
 
     @Test
-    void numbersRoundTrip() {
-        for (long number : new long[] {1, 255, 65_536, (1L << 48) - 1}) {
-            assertThat(AddressBlocks.number(AddressBlocks.from("fd00::1", 1).address(number)))
-                    .isEqualTo(number);
-        }
-    }
+    void aNumberIsSkippedWhileAnotherGuestHasItsIpv4Address() {
+        Map<String, List<String>> held = Stream.of(
+                        "fd00::101:0:0:1", "fd00::101:0:0:2", "fd00::101:0:0:ffe", "fd00::102:0:0:5")
+                .collect(Collectors.groupingBy(AddressBlocks::ofGuest));
 
-    @Test
-    void aBlockThatIsUsedUpHasNothingLeft() {
-        assertThat(AddressBlocks.from("fd00::1", 1L << 48).ranges()).isEmpty();
-        assertThat(AddressBlocks.from("fd00::1", 5).ranges())
-                .containsExactly(new FreeAddresses.Range(5, (1L << 48) - 1));
-    }
-
-    @Test
-    void theNumberOfBlocksIsLimited() {
-        assertThatThrownBy(() -> AddressBlocks.ofNode("fd00::fe00")).isInstanceOf(IllegalArgumentException.class);
+        assertThat(AddressBlocks.from(NODE, 4095, held).ranges())
+                .containsExactly(new Range(4095, 4096), new Range(4099, 8189));
+        assertThat(AddressBlocks.from(NODE, 4097, held).ranges())
+                .containsExactly(new Range(4099, 8189), new Range(8191, 8192));
     }
 }

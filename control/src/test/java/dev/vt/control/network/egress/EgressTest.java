@@ -25,7 +25,7 @@ class EgressTest {
     final TestServer server = TestServer.still();
 
     private static Egress list(Destination... to) {
-        return new Egress(Mode.LIST, List.of(to), false);
+        return new Egress(Mode.LIST, List.of(to), true);
     }
 
     @Test
@@ -35,7 +35,7 @@ class EgressTest {
                 "egress",
                 "egress_set",
                 EgressProjection.SET,
-                list(WIDE).json());
+                new Egress(Mode.LIST, List.of(WIDE), false).json());
         assertThat(Egress.parse(list(WIDE, NARROW).json())).isEqualTo(list(NARROW, WIDE));
     }
 
@@ -83,8 +83,42 @@ class EgressTest {
 
         assertThat(set.resource().at("/rules/0/cidr").asText()).isEqualTo("64:ff9b::808:800/120");
         assertThat(set.resource().path("ipv4").asText()).isEqualTo("nat64");
-        assertThat(list(WIDE).within(new Egress(Mode.INTERNET, List.of(), true)).ipv4())
+        assertThat(new Egress(Mode.INTERNET, List.of(), false)
+                        .within(list(WIDE))
+                        .ipv4())
                 .isFalse();
+    }
+
+    @Test
+    void ipv4IsOnUnlessItIsTurnedOff() {
+        Shop shop = Shop.on(server);
+        String path = shop.env() + "/egress";
+        ObjectNode body = Json.object().put("mode", "internet");
+        assertThat(shop.client().get(path).json().at("/effective/ipv4").asText())
+                .isEqualTo("nat64");
+        assertThat(shop.client().put(path, body).receiptStatus()).isEqualTo("unchanged");
+
+        assertThat(shop.client()
+                        .put(path, body.put("ipv4", "off"))
+                        .resource()
+                        .at("/effective/ipv4")
+                        .asText())
+                .isEqualTo("off");
+    }
+
+    @Test
+    void theClustersListTakesIpv4Prefixes() {
+        Shop shop = Shop.on(server);
+        ObjectNode network = Json.object().put("egress", "list");
+        network.putArray("egress_list").add("[192.0.2.0/24]:443");
+        config(network);
+
+        assertThat(shop.client()
+                        .get(shop.env() + "/egress")
+                        .json()
+                        .at("/effective/rules/0/cidr")
+                        .asText())
+                .isEqualTo("64:ff9b::c000:200/120");
     }
 
     @Test

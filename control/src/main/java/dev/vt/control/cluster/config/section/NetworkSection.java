@@ -21,9 +21,11 @@ import java.util.List;
  * @param dnsTtl the TTL of DNS answers
  * @param dnsNegativeTtl the TTL of negative DNS answers
  * @param egress the widest outbound access that an environment may have
- * @param egressList the allowed destinations, as {@code [prefix]:port}, if {@code egress} is {@code list}
+ * @param egressList the allowed destinations, as {@code [prefix]:port} with a prefix of either family, if {@code egress} is {@code list}
  * @param egressNat {@code always} translates outbound traffic to the node's address even if the cluster prefix is
  *     global
+ * @param allowedPrivateRanges the private IPv4 and IPv6 prefixes that instances may reach, such as a LAN with a
+ *     database; egress rules still apply, and the hosts of the cluster stay closed
  * @param egressMail whether instances may connect to external hosts on port 25
  * @param ipv4Pool the IPv4 prefixes from which environments get addresses
  * @param ipv4Excluded the addresses and prefixes within the pool that are never allocated
@@ -71,13 +73,15 @@ public record NetworkSection(
                 oneOf = {"internet", "list", "none"})
         String egress,
 
-        @Key(form = "\\[[0-9a-f:]{2,39}/[0-9]{1,3}\\]:[1-9][0-9]{0,4}")
+        @Key(form = "\\[[0-9a-f:.]{2,45}/[0-9]{1,3}\\]:[1-9][0-9]{0,4}")
         List<String> egressList,
 
         @Key(
                 words = "auto",
                 oneOf = {"auto", "always"})
         String egressNat,
+
+        @Key(form = "[0-9a-f:.]{2,45}(/[0-9]{1,3})?") List<String> allowedPrivateRanges,
 
         @Key(max = 1) boolean egressMail,
 
@@ -90,6 +94,7 @@ public record NetworkSection(
         @Key(value = 500, min = 10, max = 100000) int newFlowsPerSecond) {
     public NetworkSection {
         egressList = List.copyOf(egressList);
+        allowedPrivateRanges = List.copyOf(allowedPrivateRanges);
         ipv4Pool = List.copyOf(ipv4Pool);
         ipv4Excluded = List.copyOf(ipv4Excluded);
     }
