@@ -147,6 +147,7 @@ stage_upgrade() {
 stage_network() {
   build_all
   e2e/network.sh
+  e2e/address-change.sh
   e2e/vms.sh
 }
 
@@ -161,6 +162,7 @@ stage_cluster() {
   build_all
   e2e/three-servers.sh
   e2e/voters.sh
+  e2e/full-disk.sh
   e2e/grpc.sh
   e2e/authority.sh
   stage_faults "$@"

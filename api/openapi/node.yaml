@@ -26,7 +26,7 @@ paths:
               schema: { $ref: "#/components/schemas/Node" }
     patch:
       operationId: nodes.update
-      summary: Set labels of a node; null removes one
+      summary: Set the labels or the addresses of a node; null removes a label
       requestBody:
         required: true
         content:
@@ -35,6 +35,7 @@ paths:
               type: object
               properties:
                 labels: { type: object, additionalProperties: { type: [string, "null"] } }
+                underlay: { type: array, items: { type: string }, description: "Replaces the IP addresses at which other machines reach the node." }
       responses:
         "200": { $ref: "#/components/responses/NodeMutation" }
     delete:
@@ -225,7 +226,7 @@ components:
                 type: object
                 required: [code, detail, fix]
                 properties:
-                  code: { type: string, enum: [gossip_blocked, probe_blocked, clock_offset] }
+                  code: { type: string, enum: [gossip_blocked, probe_blocked, clock_offset, address_missing] }
                   detail: { type: string }
                   fix: { type: string }
         observed_at: { type: string, format: date-time, description: "When this server last received a message from it." }

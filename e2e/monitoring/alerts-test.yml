@@ -178,6 +178,20 @@ tests:
     promql_expr_test:
       - { expr: 'count(ALERTS{alertname="VtWorkloadLogsDropped",alertstate="firing"})', eval_time: 2h, exp_samples: [{ value: 1 }] }
       - { expr: 'count(ALERTS{alertname="VtWorkloadLogsDropped",alertstate="firing"})', eval_time: 4h }
+  - name: VtDiskFilling
+    interval: 1m
+    input_series:
+      - { series: 'vt_machine_disks{job="vt-server",instance="s1",role="server",state="low"}', values: 1x150 0x120 }
+    promql_expr_test:
+      - { expr: 'count(ALERTS{alertname="VtDiskFilling",alertstate="firing"})', eval_time: 2h, exp_samples: [{ value: 1 }] }
+      - { expr: 'count(ALERTS{alertname="VtDiskFilling",alertstate="firing"})', eval_time: 4h }
+  - name: VtDiskFull
+    interval: 1m
+    input_series:
+      - { series: 'vt_machine_disks{job="vt-server",instance="s1",role="server",state="full"}', values: 1x150 0x120 }
+    promql_expr_test:
+      - { expr: 'count(ALERTS{alertname="VtDiskFull",alertstate="firing"})', eval_time: 2h, exp_samples: [{ value: 1 }] }
+      - { expr: 'count(ALERTS{alertname="VtDiskFull",alertstate="firing"})', eval_time: 4h }
   - name: VtPoolFilling
     interval: 1m
     input_series:

@@ -182,6 +182,20 @@ groups:
           runbook: docs/operations/troubleshooting.md#vtworkloadlogsdropped
   - name: vt-storage
     rules:
+      - alert: VtDiskFilling
+        expr: max without (instance) (vt_machine_disks{state="low"}) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Nearly full disks of the role {{ $labels.role }}: {{ $value }}"
+          runbook: docs/operations/troubleshooting.md#vtdiskfilling
+      - alert: VtDiskFull
+        expr: max without (instance) (vt_machine_disks{state="full"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Full disks of the role {{ $labels.role }}: {{ $value }}"
+          runbook: docs/operations/troubleshooting.md#vtdiskfull
       - alert: VtPoolFilling
         expr: max without (instance) (vt_pools{state="filling"}) > 0
         for: 30m

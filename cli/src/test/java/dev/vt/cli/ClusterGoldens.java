@@ -42,6 +42,11 @@ final class ClusterGoldens extends GoldenCases {
                 node.andThen(api -> changed(
                         api, "PATCH /v1/nodes/" + NODE, "nodes.update", Fixtures.node("active"), "node=" + NODE)));
         both(
+                "nodes-set-address",
+                "nodes set-address n1 192.0.2.7",
+                node.andThen(api -> changed(
+                        api, "PATCH /v1/nodes/" + NODE, "nodes.update", Fixtures.node("active"), "node=" + NODE)));
+        both(
                 "nodes-rotate-key",
                 "nodes rotate-key n1",
                 node.andThen(api -> changed(

@@ -4,6 +4,7 @@ import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.link.ServerLinks;
 import dev.vt.agent.plan.NodeConditions;
 import dev.vt.agent.state.StateFiles;
+import dev.vt.api.node.MissingAddress;
 import dev.vt.api.proto.Heartbeat;
 import dev.vt.api.proto.MemberAddress;
 import dev.vt.api.proto.Membership;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,9 @@ public final class NodeMembership {
     private static final Logger log = LoggerFactory.getLogger(NodeMembership.class);
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Duration RESTART_CONFIRMATION = Duration.ofSeconds(2);
+    /** Listing the interfaces is slow on a host with many VMs. */
+    private static final Duration ADDRESS_CHECK_PERIOD = Duration.ofSeconds(10);
+
     private static final int MAX_GOSSIPED_SERVERS = 8;
     private static final String GOSSIP_FAILED = "gossip_failed";
     private static final String HEALTHZ_FAILED = "healthz_failed";
@@ -50,7 +55,9 @@ public final class NodeMembership {
     private volatile Status status = new Status(0, 0, 0);
     private volatile boolean restarting;
     private volatile boolean closed;
+    private volatile Optional<MissingAddress> missingAddress = Optional.empty();
     private @Nullable HealthEndpoint health;
+    private long nextAddressCheck = System.nanoTime();
 
     public NodeMembership(
             NodeIdentity identity, String version, Path dataDir, ServerLinks links, NodeConditions conditions) {
@@ -63,6 +70,7 @@ public final class NodeMembership {
 
     public void run() throws InterruptedException {
         Membership known = Memberships.load(dataDir);
+        AddressWatch addresses = new AddressWatch(dataDir);
         try (gossip) {
             while (!closed) {
                 List<Membership> received = links.memberships();
@@ -73,6 +81,7 @@ public final class NodeMembership {
                 }
                 links.connect(Memberships.addresses(servers(known, received.isEmpty())));
                 if (known.getGossipKeysCount() > 0) {
+                    checkAddress(addresses, known);
                     participate(known);
                 }
                 if (wake.tryAcquire(PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -100,6 +109,11 @@ public final class NodeMembership {
                 .setHealthPort(current.healthPort())
                 .setGossipKeyRevision(current.keyRevision())
                 .setRestarting(restarting);
+    }
+
+    /** Returns the report for heartbeats while the host lacks the address that the cluster uses for it. */
+    public Optional<MissingAddress> missingAddress() {
+        return missingAddress;
     }
 
     /** Tells the servers that the agent is stopping while its VMs keep running, and waits briefly for their confirmation. */
@@ -137,6 +151,19 @@ public final class NodeMembership {
                             .build()));
         }
         return servers;
+    }
+
+    private void checkAddress(AddressWatch addresses, Membership known) {
+        InetAddress advertised = InetAddress.ofLiteral(known.getAdvertisedAddress());
+        boolean outdated = missingAddress
+                .filter(missing -> !missing.address().equals(advertised.getHostAddress()))
+                .isPresent();
+        if (outdated || System.nanoTime() - nextAddressCheck >= 0) {
+            nextAddressCheck = System.nanoTime() + ADDRESS_CHECK_PERIOD.toNanos();
+            missingAddress = addresses.check(
+                    advertised,
+                    known.getGossipSeedsList().stream().findFirst().map(seed -> Addresses.parse(seed.getAddress())));
+        }
     }
 
     private void participate(Membership known) {

@@ -1,5 +1,6 @@
 package dev.vt.agent.node;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.vt.agent.actor.Supervisor;
 import dev.vt.agent.actor.Timeline;
@@ -48,6 +49,7 @@ import dev.vt.agent.volume.VolumeServices;
 import dev.vt.agent.volume.VolumeStore;
 import dev.vt.agent.volume.Volumes;
 import dev.vt.api.node.Inventory;
+import dev.vt.api.node.MissingAddress;
 import dev.vt.api.proto.Heartbeat;
 import dev.vt.api.proto.Holdings;
 import dev.vt.api.proto.NodeHello;
@@ -264,6 +266,7 @@ public final class Agent implements AutoCloseable {
         this.execs = new ExecRelay(this::execChannel, timeline);
         this.logQueries = new LogQueries(new LogReader(logs));
         this.observations = new ObservedState(
+                options.dataDir(),
                 instances,
                 vms,
                 volumes,
@@ -469,11 +472,13 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public Heartbeat heartbeat() {
+            ObjectNode observed = observations.json(inventory());
+            membership.missingAddress().ifPresent(missing -> observed.set(MissingAddress.FIELD, Json.toTree(missing)));
             return membership
                     .describe(Heartbeat.newBuilder())
                     .setReportedAt(Instant.now().toString())
                     .setCursorEventId(planApplier.cursor())
-                    .setObservedJson(ByteString.copyFrom(Json.bytes(observations.json(inventory()))))
+                    .setObservedJson(ByteString.copyFrom(Json.bytes(observed)))
                     .build();
         }
 

@@ -32,6 +32,8 @@ public final class AgentFamilies {
             add(gauge("vt_agent_host_memory_bytes", "Total and available memory of the host", "what"));
     static final Metric HOST_CPU =
             add(counter("vt_agent_host_cpu_seconds_total", "Busy time of all CPUs of the host since its boot"));
+    static final Metric DISK_BYTES = add(
+            gauge("vt_agent_disk_bytes", "Capacity and free bytes of the disk of the agent's data directory", "what"));
     static final Metric POOL_BYTES =
             add(gauge("vt_agent_pool_bytes", "Capacity and free bytes of each storage pool", "pool", "what"));
 

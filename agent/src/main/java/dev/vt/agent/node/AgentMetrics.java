@@ -5,6 +5,7 @@ import dev.vt.agent.boot.StandbyVms;
 import dev.vt.agent.instance.Instances;
 import dev.vt.agent.instance.Phase;
 import dev.vt.agent.pool.Pool;
+import dev.vt.kernel.DiskUsage;
 import dev.vt.runtime.channel.GuestMetrics;
 import dev.vt.telemetry.Exposition;
 import java.util.List;
@@ -32,6 +33,9 @@ final class AgentMetrics {
         addGuestMemory("instance", instances);
         addGuestMemory("vm", vms);
         addStarts(node.snapshots().counts(), node.standbys().counts());
+        DiskUsage disk = node.disk();
+        out.add(AgentFamilies.DISK_BYTES, disk.totalBytes(), "capacity");
+        out.add(AgentFamilies.DISK_BYTES, disk.freeBytes(), "free");
         addHost(node.volumes().pools());
         return out.text();
     }

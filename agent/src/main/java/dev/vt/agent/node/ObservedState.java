@@ -17,7 +17,9 @@ import dev.vt.agent.volume.Volumes;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.identity.MemberCredentials;
+import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.Json;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /** Collects the node's observed state from the agent's components. Called on the threads of links and scrapes. */
 record ObservedState(
+        Path dataDir,
         Instances instances,
         Vms vms,
         Volumes volumes,
@@ -47,6 +50,7 @@ record ObservedState(
         ObjectNode json = Json.object();
         addInstances(json.putArray("instances"));
         HostUsage.read().ifPresent(host -> json.set("host", Json.toTree(host)));
+        json.set("disk", Json.toTree(disk()));
         addStarts(json.putObject("starts"));
         problems().forEach(json.putObject("conditions")::put);
         json.set("identity", credentials.observed());
@@ -60,6 +64,10 @@ record ObservedState(
         }
         json.set("inventory", Json.toTree(inventory));
         return json;
+    }
+
+    DiskUsage disk() {
+        return DiskUsage.measure(dataDir.toAbsolutePath());
     }
 
     NodeHoldings holdings() {
@@ -96,6 +104,10 @@ record ObservedState(
         bundles.problem().ifPresent(why -> problems.put("kernel_bundle", why));
         instances.unreadable().forEach(id -> problems.put("state_unreadable", id));
         vms.unreadable().forEach(id -> problems.put("state_unreadable", id));
+        DiskUsage disk = disk();
+        if (disk.level() != DiskUsage.Level.OK) {
+            problems.put("disk_" + disk.level().wire(), disk.problem() + "; " + disk.fix());
+        }
         if (logs.isFailing()) {
             problems.put("log_disk_full", "new workload log lines cannot be stored");
         }

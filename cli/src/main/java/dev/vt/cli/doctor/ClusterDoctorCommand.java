@@ -7,7 +7,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code vt cluster doctor}: prints the server's checks of the cluster, and exits with 1 if one fails. */
-@Command(name = "doctor", description = "Check the cluster's voters, nodes, ports, clocks, versions and backups")
+@Command(name = "doctor", description = "Check the cluster's voters, nodes, disks, ports, clocks, versions and backups")
 final class ClusterDoctorCommand extends VtCommand {
     @Override
     protected int run(Session session) {

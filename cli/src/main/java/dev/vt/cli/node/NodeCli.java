@@ -75,6 +75,8 @@ public final class NodeCli implements ResourceProvider {
         nodes.add("fence", () -> new MachineStateCommand(NODE, "fence"));
         nodes.add("label", NodeLabelCommand::new)
                 .example("Set the label zone and remove the label gpu", "vt nodes label node-1 zone=a gpu-");
+        nodes.add("set-address", NodeSetAddressCommand::new)
+                .example("Use the node's new address", "vt nodes set-address node-1 192.0.2.7");
         nodes.add("rotate-key", NodeRotateKeyCommand::new);
         nodes.add("delete", NodeDeleteCommand::new);
         nodes.add("impact", NodeImpactCommand::new);

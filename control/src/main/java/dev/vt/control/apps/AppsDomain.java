@@ -10,6 +10,7 @@ import dev.vt.control.apps.project.ProjectFeature;
 import dev.vt.control.apps.project.Projects;
 import dev.vt.control.apps.registry.PullTokens;
 import dev.vt.control.apps.registry.Registries;
+import dev.vt.control.apps.registry.RegistryContent;
 import dev.vt.control.apps.registry.RegistryFeature;
 import dev.vt.control.apps.registry.RegistrySettings;
 import dev.vt.control.apps.registry.TenantImages;
@@ -52,6 +53,7 @@ public final class AppsDomain {
     public final Registries registries;
     public final TenantImages images;
     public final RegistryFeature registry;
+    public final RegistryContent registryContent;
 
     private final ClusterDomain cluster;
     private final ServerContext context;
@@ -113,6 +115,7 @@ public final class AppsDomain {
                 options.otherRegistries(),
                 context.ids(),
                 context.clock()));
+        this.registryContent = new RegistryContent(state, registry.storedImages());
     }
 
     /**

@@ -33,6 +33,7 @@ import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.eventlog.Verification;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.raft.RaftEventLog;
+import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Ids;
 import dev.vt.telemetry.Telemetry;
@@ -69,10 +70,14 @@ public final class ClusterDomain {
     public final CurrentAuthorities authorities;
     public final LeaderTerm term;
     public final ServerContext context;
+    /** Measures the file system of this server's data directory. */
+    public final Supplier<DiskUsage> disk;
 
     private final ReadAudits readAudits;
 
-    public ClusterDomain(LeaderTerm.Self self, KeyWrapper keys, Telemetry telemetry, Clock clock) {
+    public ClusterDomain(
+            LeaderTerm.Self self, KeyWrapper keys, Telemetry telemetry, Supplier<DiskUsage> disk, Clock clock) {
+        this.disk = disk;
         SecureRandom random = new SecureRandom();
         IdSource ids = Ids.uuidV7(clock, random);
         this.serverId = self.serverId();

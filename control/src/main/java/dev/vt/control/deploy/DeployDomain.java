@@ -3,6 +3,7 @@ package dev.vt.control.deploy;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.deploy.imageretention.ImageRetention;
 import dev.vt.control.deploy.launch.LaunchFeature;
 import dev.vt.control.deploy.rollout.DeployFeature;
 import dev.vt.control.deploy.rollout.DeployGauges;
@@ -33,6 +34,7 @@ public final class DeployDomain {
                         apps.envs,
                         apps.images,
                         () -> cluster.committedConfig().edge()),
+                new ImageRetention(cluster, apps.registryContent),
                 new DeployFeature(
                         context.mutations(),
                         context.state(),
@@ -47,6 +49,7 @@ public final class DeployDomain {
                         compute.placement.feasibility(),
                         compute.tasks,
                         apps.images,
+                        apps.registryContent,
                         context.system(),
                         new DeployTelemetry(
                                 cluster.store,

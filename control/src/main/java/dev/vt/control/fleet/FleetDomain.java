@@ -6,6 +6,8 @@ import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.cluster.continuousbackup.ContinuousBackupFeature;
 import dev.vt.control.fleet.carotation.AuthorityFeature;
 import dev.vt.control.fleet.carotation.AuthorityFollowers;
+import dev.vt.control.fleet.diskspace.FullDiskHandover;
+import dev.vt.control.fleet.diskspace.MachineDisks;
 import dev.vt.control.fleet.doctor.DoctorFeature;
 import dev.vt.control.fleet.edge.EdgeFeature;
 import dev.vt.control.fleet.edge.EdgeGauges;
@@ -19,6 +21,7 @@ import dev.vt.control.fleet.lease.LeaseRenewals;
 import dev.vt.control.fleet.lease.Leases;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.KernelRollback;
+import dev.vt.control.fleet.node.NodeAddresses;
 import dev.vt.control.fleet.node.NodeConditions;
 import dev.vt.control.fleet.node.NodeFeature;
 import dev.vt.control.fleet.node.NodeGauges;
@@ -27,6 +30,7 @@ import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.fleet.node.StartGauges;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.StateReader;
 import java.time.Clock;
@@ -46,6 +50,7 @@ public final class FleetDomain {
     public final GossipFeature gossip;
     public final EdgePresence presence;
     public final AuthorityFollowers followers;
+    public final MachineDisks disks;
 
     private final ClusterDomain cluster;
     private final ClusterDomain.Peers peers;
@@ -60,6 +65,7 @@ public final class FleetDomain {
         this.heartbeats = new Heartbeats(context.clock(), this::detection);
         this.conditions = new NodeConditions(context.clock(), heartbeats, this::detection);
         this.gossip = new GossipFeature(cluster, nodes, heartbeats.liveness());
+        this.disks = new MachineDisks(cluster, peers, nodes, heartbeats);
         this.leases = new LeaseRenewals(context.state(), peers::role);
         this.presence =
                 new EdgePresence(context.clock(), id -> peers.comparison().isHeardElsewhere(id));
@@ -90,6 +96,7 @@ public final class FleetDomain {
                         nodes,
                         heartbeats,
                         conditions,
+                        new NodeAddresses(nodes, heartbeats, context.system(), edges::replaceAddress),
                         connected,
                         peers.comparison()::isHeardElsewhere,
                         workloads,
@@ -97,7 +104,7 @@ public final class FleetDomain {
                         () -> cluster.config.get().network(),
                         clock),
                 gossip,
-                new DoctorFeature(cluster, peers.isRaft(), nodes, heartbeats, conditions, gossip, backups),
+                new DoctorFeature(cluster, peers.isRaft(), nodes, heartbeats, conditions, gossip, backups, disks),
                 new Leases(),
                 new EdgeFeature(mutations, state, edges, presence, clock),
                 new AuthorityFeature(
@@ -139,8 +146,14 @@ public final class FleetDomain {
                 context.clock());
     }
 
+    /** Returns the reconcilers that belong to no feature. */
+    public List<Reconciler> reconcilers() {
+        return peers.isRaft() ? List.of(new FullDiskHandover(cluster, peers)) : List.of();
+    }
+
     public List<Runnable> gauges() {
         return List.of(
+                disks::updateGauges,
                 new NodeGauges(cluster.metrics, context.state()),
                 new StartGauges(cluster.metrics, nodes, heartbeats),
                 new EdgeGauges(cluster.metrics, edges, presence));

@@ -31,6 +31,7 @@ import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
 import dev.vt.eventlog.raft.RaftEventLog;
 import dev.vt.eventlog.store.EventStore;
+import dev.vt.kernel.DiskUsage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -190,6 +191,7 @@ public final class ControlPlane implements AutoCloseable {
     private void reconcile() {
         running.push(domains.sites.start());
         List<Reconciler> all = new ArrayList<>(domains.reconcilers());
+        all.addAll(domains.fleet.reconcilers());
         all.add(rewrapping());
         ReconcilerRunner reconcilers = new ReconcilerRunner(all, cluster.store, cluster.term, cluster.metrics);
         reconcilers.start();
@@ -229,6 +231,10 @@ public final class ControlPlane implements AutoCloseable {
         Map<String, String> checks = new TreeMap<>();
         checks.put("log", cluster.store.store().halted().isPresent() ? "apply has halted" : "ok");
         checks.put("leader", group.follows() || cluster.term.epoch().isPresent() ? "ok" : "no leader is known");
+        DiskUsage disk = cluster.disk.get();
+        if (disk.level() == DiskUsage.Level.FULL) {
+            checks.put("disk", disk.problem());
+        }
         group.failure().ifPresent(reason -> checks.put("raft", reason));
         if (group.comparison().isDiverged()) {
             checks.put("state", "differs from the other servers; it must be seeded again");
@@ -251,6 +257,11 @@ public final class ControlPlane implements AutoCloseable {
     /** Returns why this server cannot continue until its process is restarted; empty while it can. */
     public Optional<String> failure() {
         return group.failure();
+    }
+
+    /** Whether the cluster has other servers in Raft mode, which clients can use instead of this one. */
+    public boolean hasPeers() {
+        return group.comparison().hasPeers();
     }
 
     /** Returns the Raft log. Available only in Raft mode, once the store is open. */

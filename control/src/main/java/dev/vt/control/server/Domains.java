@@ -12,6 +12,7 @@ import dev.vt.control.cluster.membership.Maintenance;
 import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.compute.ha.FenceHook;
 import dev.vt.control.deploy.DeployDomain;
+import dev.vt.control.deploy.imageretention.ImageRetention;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.http.Dispatcher;
@@ -30,6 +31,7 @@ import dev.vt.control.transport.TransportDomain;
 import dev.vt.control.transport.machineapi.GrpcServer;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
+import dev.vt.kernel.DiskUsage;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +77,12 @@ final class Domains {
     private @Nullable ObjectNode openApi;
 
     Domains(ServerOptions options, RunningServer running) {
-        this.cluster = new ClusterDomain(options.self(), options.keys(), options.telemetry(), options.clock());
+        this.cluster = new ClusterDomain(
+                options.self(),
+                options.keys(),
+                options.telemetry(),
+                () -> DiskUsage.measure(options.dataDir()),
+                options.clock());
         this.group = new ServerGroup(options, cluster, this::disconnectMachines);
         RateLimiter.Limits fixedLimits = options.limits();
         this.iam = new IamDomain(
@@ -225,9 +232,11 @@ final class Domains {
     /** Returns the problems that {@code vt cluster status} shows in addition to those of servers. */
     private List<ClusterCondition> conditions() {
         List<ClusterCondition> all = new ArrayList<>(cluster.store.read(NodeOutage::conditions));
+        all.addAll(fleet.disks.conditions());
         all.addAll(compute.conditions());
         all.addAll(storage.orphans.conditions());
         all.addAll(continuousBackup.conditions());
+        all.addAll(ImageRetention.conditions(cluster));
         return all;
     }
 

@@ -63,8 +63,8 @@ final class Listeners {
 
     void serveHttp(ServerTls tls, CredentialChanges credentialChanges) {
         HttpOptions http = httpOptions(tls);
-        Dispatcher calls =
-                new Dispatcher(http, domains.iam.gate(credentialChanges), cluster.store, group.role(), options.clock());
+        Dispatcher calls = new Dispatcher(
+                http, domains.iam.gate(credentialChanges), cluster.store, group.role(), cluster.disk, options.clock());
         started.accept(calls);
         dispatcher = calls;
         started.accept(domains.apps.registry.start());
@@ -125,6 +125,7 @@ final class Listeners {
                 () -> group.raftLog().snapshots(),
                 () -> group.raftLog().viewDigests(),
                 domains.fleet.followers::here,
+                cluster.disk,
                 domains.apps.registry.shelf(),
                 List.of(
                         domains.compute.exec.forServers(),

@@ -1,5 +1,6 @@
 package dev.vt.eventlog.postgres;
 
+import dev.vt.kernel.DiskUsage;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -155,6 +156,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         int port = server.port();
         log.error("postgres died, restarting it pid={}", server.pid());
         for (int attempt = 1; attempt <= RESTART_ATTEMPTS; attempt++) {
+            awaitFreeSpace();
             synchronized (this) {
                 if (closing.getCount() == 0) {
                     return;
@@ -181,6 +183,22 @@ public final class EmbeddedPostgres implements AutoCloseable {
             }
         }
         log.error("cannot restart postgres; check its log and restart the server directory={}", home.path());
+    }
+
+    /** Crash recovery needs free space, so attempts on a full disk would all fail. Returns early on {@link #close}. */
+    private void awaitFreeSpace() {
+        DiskUsage disk = DiskUsage.measure(config.home());
+        if (disk.level() == DiskUsage.Level.FULL) {
+            log.error("postgres restarts when there is free space detail={}", disk.problem());
+        }
+        try {
+            while (disk.level() == DiskUsage.Level.FULL
+                    && !closing.await(RESTART_PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
+                disk = DiskUsage.measure(config.home());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /**

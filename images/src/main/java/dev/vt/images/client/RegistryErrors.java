@@ -51,7 +51,9 @@ final class RegistryErrors {
 
     static ImageException writeRefused(RegistryHost host, int status, String explanation) {
         return new ImageException(
-                status == 403 && !explanation.contains("quota") ? ImageFailure.AUTH : ImageFailure.UNSUPPORTED,
+                status == 403 && !explanation.contains("quota") && !explanation.contains("the disk of")
+                        ? ImageFailure.AUTH
+                        : ImageFailure.UNSUPPORTED,
                 "registry " + host + " refused the push: "
                         + (explanation.isEmpty() ? "HTTP status " + status : explanation));
     }

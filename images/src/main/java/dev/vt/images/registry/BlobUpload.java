@@ -3,6 +3,7 @@ package dev.vt.images.registry;
 import dev.vt.images.OciDigest;
 import dev.vt.images.registry.RegistryException.Code;
 import dev.vt.kernel.Digests;
+import dev.vt.kernel.DiskUsage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,6 +20,11 @@ import java.util.concurrent.locks.ReentrantLock;
  * with the file when a request is aborted, so the client can resume from {@link #size}.
  */
 final class BlobUpload {
+    /** The server's database is on the same disk, and a push must not stop it. */
+    private static final long RESERVED_BYTES = 4 * DiskUsage.FULL_BYTES;
+
+    private static final long CHECK_EVERY_BYTES = 4L << 20;
+
     private final String repository;
     private final Path file;
     private final long maxBytes;
@@ -58,16 +64,29 @@ final class BlobUpload {
     void append(InputStream body) throws IOException {
         byte[] buffer = new byte[1 << 16];
         long written = size;
+        long nextCheck = written;
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             for (int n = body.read(buffer); n >= 0; n = body.read(buffer)) {
                 if (written + n > maxBytes) {
                     throw new RegistryException(Code.SIZE_INVALID, "blob is larger than " + maxBytes + " bytes");
+                }
+                if (written >= nextCheck) {
+                    requireSpace();
+                    nextCheck = written + CHECK_EVERY_BYTES;
                 }
                 out.write(buffer, 0, n);
                 hash.update(buffer, 0, n);
                 written += n;
                 size = written;
             }
+        }
+    }
+
+    private void requireSpace() {
+        DiskUsage disk = DiskUsage.measure(file.resolveSibling("..").normalize());
+        if (disk.totalBytes() > 0 && disk.freeBytes() < RESERVED_BYTES) {
+            throw new RegistryException(
+                    Code.DENIED, "on the server, " + disk.problem() + ", so it accepts no images; " + disk.fix());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.vt.control.apps.desired;
 
 import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.framework.http.OrgScope;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -67,6 +69,18 @@ public final class DesiredReleases {
 
     public Optional<DesiredProcess> process(Env env, String processType) {
         return Optional.ofNullable(processes(env).get(processType));
+    }
+
+    /** Returns the releases that existing environments are set to run, even with no replicas. */
+    public static Set<String> releaseIds(Handle handle) {
+        List<String> envIds = handle.createQuery("SELECT DISTINCT env_id FROM env_desired_releases")
+                .mapTo(String.class)
+                .list();
+        return handle.createQuery(
+                        "SELECT release_id FROM env_desired_releases WHERE release_id IS NOT NULL AND env_id <> ALL(:deleted)")
+                .bindArray("deleted", String.class, Envs.deletedAmong(handle, envIds))
+                .mapTo(String.class)
+                .set();
     }
 
     /** Returns when each desired release of these environments was set, by {@code <env id>/<process type>}. */

@@ -14,13 +14,15 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Finds the manifests and blobs that must be stored. A deleted manifest still counts if it was deleted recently, or if a release of an
- * existing app uses it. Instances need no check, because an app can be deleted only when none of its instances run. Thread-safe.
+ * existing app uses it and retention has not freed it. Instances need no check, because an app can be deleted only when none of its
+ * instances run. Thread-safe.
  */
 public final class ReferencedBlobs implements BlobReferences {
     private static final String REFERENCED = """
             WITH kept AS (SELECT repository_id, digest, size_bytes FROM repository_manifests
                           WHERE last_event_id > :after
-                            AND (deleted_at IS NULL OR deleted_at > :since OR digest = ANY(:released)))
+                            AND (deleted_at IS NULL OR deleted_at > :since OR freed_at > :since
+                                 OR (freed_at IS NULL AND digest = ANY(:released))))
             SELECT digest, size_bytes FROM kept
             UNION
             SELECT b.digest, b.size_bytes FROM kept k

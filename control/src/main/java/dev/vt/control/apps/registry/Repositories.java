@@ -260,13 +260,13 @@ final class Repositories implements RegistryCatalog {
                 .mapTo(String.class)
                 .findOne()
                 .map(OciDigest::parse);
-        Optional<PushedManifest> manifest = digest == null ? Optional.empty() : pushed(handle, id, digest);
+        Optional<PushedManifest> manifest = digest == null ? Optional.empty() : pushed(handle, id, digest, false);
         return new RepositoryState.Present(
                 manifest.map(found -> Map.of(found.digest(), found)).orElse(Map.of()),
                 tagged.map(found -> Map.of(tag, found)).orElse(Map.of()));
     }
 
-    private static Optional<PushedManifest> pushed(Handle handle, String id, OciDigest digest) {
+    static Optional<PushedManifest> pushed(Handle handle, String id, OciDigest digest, boolean deletedToo) {
         List<BlobRef> blobs = handle.createQuery("SELECT digest, size_bytes FROM repository_blobs"
                         + " WHERE repository_id = :id AND manifest_digest = :digest ORDER BY position")
                 .bind("id", id)
@@ -274,7 +274,8 @@ final class Repositories implements RegistryCatalog {
                 .map((row, context) -> blob(row))
                 .list();
         return handle.createQuery("SELECT media_type, size_bytes, subject FROM repository_manifests"
-                        + " WHERE repository_id = :id AND digest = :digest AND deleted_at IS NULL")
+                        + " WHERE repository_id = :id AND digest = :digest AND (:deleted OR deleted_at IS NULL)")
+                .bind("deleted", deletedToo)
                 .bind("id", id)
                 .bind("digest", digest.toString())
                 .map((row, context) -> new PushedManifest(
@@ -297,7 +298,7 @@ final class Repositories implements RegistryCatalog {
         return new BlobRef(OciDigest.parse(row.getString("digest")), row.getLong("size_bytes"));
     }
 
-    private static AggregateKey key(String id) {
+    static AggregateKey key(String id) {
         return new AggregateKey("repository", id);
     }
 }

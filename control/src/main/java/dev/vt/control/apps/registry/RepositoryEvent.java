@@ -68,4 +68,9 @@ sealed interface RepositoryEvent {
     @EventType("repository.manifest_deleted")
     record ManifestDeleted(
             @Ref("digest") @Text(pattern = DIGEST_PATTERN) String digest) implements RepositoryEvent {}
+
+    /** Retention gave up the content of a deleted manifest, even if releases refer to it. */
+    @EventType("repository.manifest_freed")
+    record ManifestFreed(
+            @Ref("digest") @Text(pattern = DIGEST_PATTERN) String digest) implements RepositoryEvent {}
 }

@@ -27,6 +27,7 @@ final class RepositoryProjection implements Projection {
           created_at timestamptz NOT NULL,
           updated_at timestamptz NOT NULL,
           deleted_at timestamptz,
+          freed_at timestamptz,
           subject text COLLATE "C",
           last_event_id bigint NOT NULL,
           PRIMARY KEY (repository_id, digest)
@@ -64,7 +65,7 @@ final class RepositoryProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -110,6 +111,18 @@ final class RepositoryProjection implements Projection {
                                 tag,
                                 event.eventId());
             }
+            case RepositoryEvent.ManifestFreed(var digest) -> {
+                TABLE.update(tx, event, Map.of());
+                ViewWrites.of(tx)
+                        .add(
+                                "UPDATE repository_manifests SET freed_at = ?, last_event_id = ?"
+                                        + " WHERE repository_id = ? AND digest = ? AND last_event_id < ?",
+                                event.occurredAt(),
+                                event.eventId(),
+                                event.aggregate().id(),
+                                digest,
+                                event.eventId());
+            }
             case RepositoryEvent.ManifestDeleted(var digest) -> {
                 TABLE.update(tx, event, Map.of());
                 ViewWrites.of(tx)
@@ -143,7 +156,7 @@ final class RepositoryProjection implements Projection {
               created_at, updated_at, deleted_at, subject, last_event_id)
             VALUES (:repository, :digest, :org, :type, :size, :at, :at, NULL, :subject, :event)
             ON CONFLICT (repository_id, digest) DO UPDATE SET media_type = :type, updated_at = :at,
-              deleted_at = NULL, subject = :subject, last_event_id = :event
+              deleted_at = NULL, freed_at = NULL, subject = :subject, last_event_id = :event
             WHERE old.last_event_id < :event\
             """)
                 .bind("repository", repository)

@@ -5,6 +5,8 @@
  * <pre>
  * Absent ──Push──► Present ──Push, DeleteTag, DeleteManifest──► Present
  *
+ * manifest: stored ──delete──► deleted ──retention──► freed; a push makes it stored again
+ *
  * users, CI    Basic, any user name, an API token as password   push and pull below the names of their orgs
  * nodes        Bearer, issued for one repository                pull, including deleted content that a release uses
  * servers      Bearer, issued for one repository                pull, to resolve tags

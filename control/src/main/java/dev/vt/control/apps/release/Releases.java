@@ -6,6 +6,7 @@ import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.Manifest;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
@@ -62,6 +63,32 @@ public final class Releases {
                 .bind("id", id)
                 .map((row, context) -> Release.of(row))
                 .findOne();
+    }
+
+    /**
+     * The image of a release.
+     *
+     * @param digests the digest that the reference resolved to, and those of its platforms
+     * @param recent whether the release is among the newest of an existing app
+     */
+    public record ImageUse(String releaseId, String orgId, String imageRef, List<String> digests, boolean recent) {}
+
+    /** Returns the images of all releases, including those of deleted apps. */
+    public static List<ImageUse> images(Handle handle, int recentPerApp) {
+        return handle.createQuery("""
+                        SELECT id, org_id, image_ref,
+                          image_digest || ARRAY(SELECT d.value ->> 'digest' FROM jsonb_array_elements(resolved_digests::jsonb) d) AS digests,
+                          app_id <> ALL(:deleted) AND row_number() OVER (PARTITION BY app_id ORDER BY number DESC) <= :count AS recent
+                        FROM releases""")
+                .bindArray("deleted", String.class, Apps.deletedIds(handle))
+                .bind("count", recentPerApp)
+                .map((row, context) -> new ImageUse(
+                        row.getString("id"),
+                        row.getString("org_id"),
+                        row.getString("image_ref"),
+                        List.of((String[]) row.getArray("digests").getArray()),
+                        row.getBoolean("recent")))
+                .list();
     }
 
     /** Returns the index and platform digests of the images that the releases of existing apps use. Scans all releases. */

@@ -43,7 +43,7 @@ public final class BlobUpkeep implements AutoCloseable {
      * The grace period for unreferenced blobs. A push takes at most a minute from its first blob check to its event,
      * but the client's uploads may take much longer.
      */
-    static final Duration GRACE_PERIOD = Duration.ofDays(1);
+    public static final Duration GRACE_PERIOD = Duration.ofDays(1);
 
     private static final int WINDOW = 16;
 

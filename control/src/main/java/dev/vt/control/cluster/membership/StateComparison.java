@@ -4,6 +4,7 @@ import dev.vt.control.cluster.membership.Servers.Server;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewDigests;
+import dev.vt.kernel.DiskUsage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -57,13 +58,15 @@ public final class StateComparison implements AutoCloseable {
      * @param featureLevel the level that the server supports; 0 if it does not report one
      * @param heardMachines the ids of the nodes and edges whose heartbeats it receives
      * @param followers the members that use its active CAs
+     * @param disk empty if the server does not report it
      */
     public record Answer(
             Optional<String> chainHash,
             List<ViewDigests> views,
             int featureLevel,
             Set<String> heardMachines,
-            Followers followers) {
+            Followers followers,
+            Optional<DiskUsage> disk) {
         public Answer {
             heardMachines = Set.copyOf(heardMachines);
             views = List.copyOf(views);
@@ -87,6 +90,8 @@ public final class StateComparison implements AutoCloseable {
     private volatile Map<String, Integer> levels = Map.of();
     private volatile Set<String> heardMachines = Set.of();
     private volatile Map<String, Followers> followers = Map.of();
+    private volatile Map<String, DiskUsage> disks = Map.of();
+    private volatile boolean hasPeers;
     /** Used only by the comparison thread. */
     private long mark;
 
@@ -114,6 +119,7 @@ public final class StateComparison implements AutoCloseable {
     /** Call it once, after the store is open. */
     public void start() {
         mark = state.head();
+        hasPeers = servers.live().size() > 1;
         thread.start();
     }
 
@@ -142,6 +148,16 @@ public final class StateComparison implements AutoCloseable {
     /** Returns a server's CA report from the last round, or an empty report if it did not respond. */
     public Followers followers(String serverId) {
         return followers.getOrDefault(serverId, Followers.UNKNOWN);
+    }
+
+    /** Returns the disk that another server reported in the last round. */
+    public Optional<DiskUsage> disk(String serverId) {
+        return Optional.ofNullable(disks.get(serverId));
+    }
+
+    /** Returns whether the cluster had other servers in the last round. Does not need the database. */
+    public boolean hasPeers() {
+        return hasPeers;
     }
 
     private void run() {
@@ -175,17 +191,24 @@ public final class StateComparison implements AutoCloseable {
         Map<String, Integer> understood = new TreeMap<>();
         Set<String> heard = new TreeSet<>();
         Map<String, Followers> following = new TreeMap<>();
+        Map<String, DiskUsage> reportedDisks = new TreeMap<>();
         Set<String> after = new TreeSet<>();
         for (Server server : live) {
             Optional<Answer> answer = server.id().equals(self)
                     ? Optional.of(new Answer(
-                            chainHash(state, event), views.get(), FeatureLevels.SUPPORTED, Set.of(), Followers.UNKNOWN))
+                            chainHash(state, event),
+                            views.get(),
+                            FeatureLevels.SUPPORTED,
+                            Set.of(),
+                            Followers.UNKNOWN,
+                            Optional.empty()))
                     : peer.ask(server, event);
             answer.ifPresent(given -> {
                 kept.put(server.id(), given.views());
                 understood.put(server.id(), given.featureLevel());
                 heard.addAll(given.heardMachines());
                 following.put(server.id(), given.followers());
+                given.disk().ifPresent(disk -> reportedDisks.put(server.id(), disk));
             });
             Optional<String> hash = answer.flatMap(Answer::chainHash);
             hash.ifPresent(value -> hashes.put(server.id(), value));
@@ -196,6 +219,8 @@ public final class StateComparison implements AutoCloseable {
         levels = Map.copyOf(understood);
         heardMachines = Set.copyOf(heard);
         followers = Map.copyOf(following);
+        disks = Map.copyOf(reportedDisks);
+        hasPeers = live.size() > 1;
         String leads = leader.get().orElse("");
         Set<String> byLog = Divergence.diverged(hashes, live.size(), leads);
         SortedMap<String, SortedSet<String>> byViews = Divergence.viewsDiverged(kept, live.size(), leads);

@@ -140,6 +140,13 @@ public final class Families {
             gauge("vt_ca_expiry_timestamp_seconds", "When the certificate of the cluster's CA expires, in Unix time");
     public static final Family SERVER_READY = gauge("vt_server_ready", "1 if /readyz reports that the server is ready");
     public static final Family SERVER_LEADER = gauge("vt_server_leader", "1 if this server is the leader");
+    public static final Family SERVER_DISK_BYTES = gauge(
+            "vt_server_disk_bytes", "Capacity and free bytes of the disk of this server's data directory", "what");
+    public static final Family DISKS = gauge(
+            "vt_machine_disks",
+            "Disks of the data directories of servers and nodes by state: ok, low and full",
+            "role",
+            "state");
     public static final Family VOLUME_JOBS = gauge(
             "vt_volume_jobs", "Queued and running snapshots, backups and restores of volumes", "job_type", "state");
     public static final Family VOLUME_JOB_AGE =
@@ -268,6 +275,8 @@ public final class Families {
                 CA_EXPIRY,
                 SERVER_READY,
                 SERVER_LEADER,
+                SERVER_DISK_BYTES,
+                DISKS,
                 VOLUME_JOBS,
                 VOLUME_JOB_AGE,
                 POOLS,

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +67,13 @@ public final class Instances implements InstanceDirectory {
     public Instance require(OrgScope org, String id) {
         return find(id).filter(instance -> org.orgId().equals(instance.row().orgId()))
                 .orElseThrow(Refusals::notFound);
+    }
+
+    /** Returns the releases of the instances that have not stopped. */
+    public static Set<String> releaseIds(Handle handle) {
+        return handle.createQuery("SELECT DISTINCT release_id FROM " + Instance.FROM + " WHERE status <> 'stopped'")
+                .mapTo(String.class)
+                .set();
     }
 
     /** Whether an instance that has not stopped was given this version of the secrets. */

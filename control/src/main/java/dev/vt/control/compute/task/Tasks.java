@@ -13,6 +13,8 @@ import dev.vt.manifest.ReleaseCommand;
 import dev.vt.manifest.secrets.SecretBundle;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
 
 /** The facade for tasks, and the only writer of their events. Thread-safe. */
 public final class Tasks {
@@ -30,6 +32,13 @@ public final class Tasks {
         this.commands = commands;
         this.instances = instances;
         this.placement = placement;
+    }
+
+    /** Returns the releases of the tasks that have not finished. */
+    public static Set<String> releaseIds(Handle handle) {
+        return handle.createQuery("SELECT DISTINCT release_id FROM tasks WHERE finished_at IS NULL")
+                .mapTo(String.class)
+                .set();
     }
 
     /** Empty if the task was pruned. */

@@ -8,6 +8,7 @@ import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.lease.Fencing;
 import java.time.Clock;
@@ -151,6 +152,14 @@ public final class Vms {
     public static List<Vm> highlyAvailable(Handle handle) {
         return handle.createQuery("SELECT * FROM vms WHERE ha_fencing IS NOT NULL AND deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> Vm.of(row))
+                .list();
+    }
+
+    /** Returns the images of the existing VMs and templates, and of the deleted VMs with these ids. */
+    public static List<VmImage> images(Handle handle, Set<String> deletedIds) {
+        return handle.createQuery("SELECT DISTINCT image FROM vms WHERE deleted_at IS NULL OR id = ANY(:ids)")
+                .bindArray("ids", String.class, deletedIds)
+                .map((row, context) -> RecordJson.read(Json.parse(row.getString("image")), VmImage.class))
                 .list();
     }
 

@@ -2,6 +2,7 @@ package dev.vt.control.deploy.rollout;
 
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.registry.RegistryContent;
 import dev.vt.control.apps.release.ImageLookup;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.apps.scale.Scales;
@@ -41,10 +42,12 @@ public final class DeployFeature implements Feature {
             DeployFeasibility feasibility,
             Tasks tasks,
             ImageLookup images,
+            RegistryContent registry,
             SystemMutations system,
             DeployTelemetry telemetry) {
         this.telemetry = telemetry;
-        DeployWriter writer = new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility, tasks);
+        DeployWriter writer =
+                new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility, tasks, registry);
         Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
         this.autoRollback = new AutoRollback(deploys, envs, releases, rollbacks, system);

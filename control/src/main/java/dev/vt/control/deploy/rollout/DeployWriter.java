@@ -3,6 +3,7 @@ package dev.vt.control.deploy.rollout;
 import dev.vt.control.apps.desired.DesiredRelease;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.registry.RegistryContent;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.ReleaseImage;
 import dev.vt.control.apps.scale.Scales;
@@ -54,6 +55,7 @@ final class DeployWriter {
     private final Volumes volumes;
     private final DeployFeasibility feasibility;
     private final Tasks tasks;
+    private final RegistryContent registry;
 
     DeployWriter(
             Deploys deploys,
@@ -63,7 +65,9 @@ final class DeployWriter {
             Secrets secrets,
             Volumes volumes,
             DeployFeasibility feasibility,
-            Tasks tasks) {
+            Tasks tasks,
+            RegistryContent registry) {
+        this.registry = registry;
         this.deploys = deploys;
         this.desired = desired;
         this.scales = scales;
@@ -79,6 +83,7 @@ final class DeployWriter {
     }
 
     private DeployPlan plan(Env env, Release release, Set<String> only, boolean rollback) {
+        registry.requireImage(release);
         return plan(env, release.id(), "v" + release.number(), release.image(), release.manifest(), only, rollback);
     }
 

@@ -1,5 +1,6 @@
 package dev.vt.control.deploy.rollout;
 
+import dev.vt.control.apps.env.Envs;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.Draft;
@@ -7,6 +8,8 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ProblemException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** The facade for deploys: queries, and status changes by the deploy controller. Thread-safe. */
@@ -75,6 +78,25 @@ public final class Deploys {
                         SELECT * FROM deploys d WHERE status = 'failed' AND kind = 'deploy' AND applied
                           AND NOT EXISTS (SELECT 1 FROM deploys n WHERE n.env_id = d.env_id AND n.id > d.id)
                         ORDER BY id""").map((row, context) -> Deploy.of(row)).list());
+    }
+
+    /** Returns the releases of open deploys, and the last {@code count} that each existing environment deployed successfully. */
+    public static Set<String> recentReleaseIds(Handle handle, int count) {
+        List<String> envIds = handle.createQuery("SELECT DISTINCT env_id FROM deploys")
+                .mapTo(String.class)
+                .list();
+        return handle.createQuery("""
+                        SELECT release_id FROM deploys WHERE status IN ('queued', 'rolling')
+                        UNION
+                        SELECT release_id FROM (
+                          SELECT release_id, row_number() OVER (PARTITION BY env_id ORDER BY max(id) DESC) AS place
+                          FROM deploys WHERE status = 'succeeded' AND env_id <> ALL(:deleted)
+                          GROUP BY env_id, release_id) AS ranked
+                        WHERE place <= :count""")
+                .bindArray("deleted", String.class, Envs.deletedAmong(handle, envIds))
+                .bind("count", count)
+                .mapTo(String.class)
+                .set();
     }
 
     /** Finds the latest successful deploy of another release, which is the default target of a rollback. */

@@ -6,7 +6,7 @@ import dev.vt.control.framework.json.Schema.Ref;
 /** The result of one check. */
 @Ref("ClusterCheck")
 record Check(
-        @Doc("The topic: voters, nodes, ports, clocks, versions or backups.")
+        @Doc("The topic: voters, nodes, disks, ports, clocks, versions or backups.")
         String name,
 
         Verdict verdict,

@@ -1,10 +1,12 @@
 package dev.vt.control.fleet.doctor;
 
 import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.fleet.diskspace.MachineDisk;
 import dev.vt.control.fleet.gossip.ClusterMembers;
 import dev.vt.control.fleet.node.NodeSignals;
 import dev.vt.control.fleet.node.NodeState.Health;
 import dev.vt.gossip.MemberState;
+import dev.vt.kernel.DiskUsage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +34,10 @@ final class ClusterChecks {
      */
     record BackupFacts(boolean current, List<String> problems, Optional<Instant> lastFile) {}
 
-    /** @param version this server's */
+    /**
+     * @param version this server's
+     * @param missingAddress the address that this server advertises, if its machine does not have it
+     */
     record Facts(
             Instant now,
             String version,
@@ -40,12 +45,21 @@ final class ClusterChecks {
             List<Servers.Server> servers,
             List<NodeFacts> nodes,
             ClusterMembers members,
-            BackupFacts backups) {}
+            BackupFacts backups,
+            List<MachineDisk> disks,
+            Optional<String> missingAddress) {}
 
     private ClusterChecks() {}
 
     static List<Check> of(Facts facts) {
-        return Stream.of(voters(facts), nodes(facts), ports(facts), clocks(facts), versions(facts), backups(facts))
+        return Stream.of(
+                        voters(facts),
+                        nodes(facts),
+                        disks(facts),
+                        ports(facts),
+                        clocks(facts),
+                        versions(facts),
+                        backups(facts))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -98,10 +112,23 @@ final class ClusterChecks {
         return orOk(found, "nodes", "all active nodes are online");
     }
 
+    private static List<Check> disks(Facts facts) {
+        List<Check> found = facts.disks().stream()
+                .filter(disk -> disk.usage().level() != DiskUsage.Level.OK)
+                .map(disk -> disk.usage().level() == DiskUsage.Level.FULL
+                        ? Check.fail("disks", disk.problem(), disk.fix())
+                        : Check.warn("disks", disk.problem(), disk.fix()))
+                .toList();
+        return orOk(found, "disks", "no server or node reports a disk that is nearly full");
+    }
+
     private static List<Check> ports(Facts facts) {
         String problem = facts.members().problem();
         if (problem != null) {
             return List.of(Check.warn("ports", "this server does not gossip: " + problem, "journalctl -u vt-server"));
+        }
+        if (facts.missingAddress().isPresent() && isCutOffFromGossip(facts)) {
+            return List.of(serverAddress(facts.missingAddress().get(), facts.raft()));
         }
         List<Check> found = new ArrayList<>();
         facts.members().items().stream()
@@ -118,7 +145,7 @@ final class ClusterChecks {
                         "ports",
                         "node " + node.name() + " was enrolled without an underlay IP address, so gossip and probes"
                                 + " cannot reach it and a failure of the node is detected slowly",
-                        "drain and delete the node, then enroll it again with --address IP"));
+                        "vt nodes set-address " + node.name() + " ADDRESS"));
                 continue;
             }
             List<Check> blocked = node.signals().conditions().stream()
@@ -136,6 +163,29 @@ final class ClusterChecks {
             }
         }
         return orOk(found, "ports", "gossip and probes reach all connected machines");
+    }
+
+    /** Whether gossip reaches no other machine, although heartbeats arrive. */
+    private static boolean isCutOffFromGossip(Facts facts) {
+        return heard(facts).stream()
+                        .flatMap(node -> node.signals().conditions().stream())
+                        .anyMatch(condition -> condition.code() == NodeSignals.Code.GOSSIP_BLOCKED)
+                && facts.members().items().stream()
+                        .noneMatch(member -> member.state() == MemberState.ALIVE
+                                && !member.id().equals(facts.members().serverId()));
+    }
+
+    private static Check serverAddress(String address, boolean raft) {
+        return Check.warn(
+                "ports",
+                "gossip reaches no machine, and this server advertises " + address
+                        + ", which its machine does not have; either the"
+                        + " address has changed, or NAT does not forward the ports 7403-7404/udp",
+                raft
+                        ? "give the machine " + address
+                                + " again; a server in Raft mode changes its address only by joining"
+                                + " again or by a restore from a backup"
+                        : "set advertise in /etc/vt/server.toml to the new address, then: systemctl restart vt-server");
     }
 
     private static List<Check> clocks(Facts facts) {

@@ -5,6 +5,7 @@ import dev.vt.control.cluster.backup.ClusterBackups;
 import dev.vt.control.cluster.continuousbackup.ContinuousBackupFeature;
 import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.membership.ClusterCondition;
+import dev.vt.control.fleet.diskspace.MachineDisks;
 import dev.vt.control.fleet.gossip.GossipFeature;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.NodeConditions;
@@ -18,6 +19,7 @@ import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.Feature;
+import java.net.InetAddress;
 import java.util.List;
 
 /** Collects the facts for {@link ClusterChecks}, and serves the result. */
@@ -32,6 +34,7 @@ public final class DoctorFeature implements Feature {
     private final NodeConditions conditions;
     private final GossipFeature gossip;
     private final ContinuousBackupFeature backups;
+    private final MachineDisks disks;
 
     public DoctorFeature(
             ClusterDomain cluster,
@@ -40,7 +43,9 @@ public final class DoctorFeature implements Feature {
             Heartbeats heartbeats,
             NodeConditions conditions,
             GossipFeature gossip,
-            ContinuousBackupFeature backups) {
+            ContinuousBackupFeature backups,
+            MachineDisks disks) {
+        this.disks = disks;
         this.cluster = cluster;
         this.raft = raft;
         this.nodes = nodes;
@@ -68,7 +73,7 @@ public final class DoctorFeature implements Feature {
                         Access.operator("cluster:read"),
                         call -> Reply.ok(RecordJson.write(new Response(cluster.serverId, ClusterChecks.of(facts())))))
                 .withSignature(new Signature(
-                        "Check the voters, nodes, ports, clocks, versions and backups",
+                        "Check the voters, nodes, disks, ports, clocks, versions and backups",
                         Signature.Kind.GET,
                         null,
                         Response.class)));
@@ -97,6 +102,8 @@ public final class DoctorFeature implements Feature {
                         backups.conditions().stream()
                                 .map(ClusterCondition::detail)
                                 .toList(),
-                        new ClusterBackups(cluster.store).lastSucceededAt()));
+                        new ClusterBackups(cluster.store).lastSucceededAt()),
+                disks.all(),
+                gossip.missingAddress().map(InetAddress::getHostAddress));
     }
 }

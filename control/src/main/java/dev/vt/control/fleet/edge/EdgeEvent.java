@@ -50,6 +50,13 @@ sealed interface EdgeEvent {
             String detail)
             implements EdgeEvent {}
 
+    @EventType("edge.addresses_set")
+    record AddressesSet(@Size(max = 16) List<@Text(max = 64) String> addresses) implements EdgeEvent {
+        public AddressesSet {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
     @EventType("edge.route_status_changed")
     record RouteStatusChanged(
             @Text(max = 64) String routeId,

@@ -82,6 +82,8 @@ final class EdgeProjection implements Projection {
                                 fingerprint));
             case EdgeEvent.StateChanged(var state, var reason, var detail) ->
                 TABLE.update(tx, event, Map.of("state", state.wire()));
+            case EdgeEvent.AddressesSet(var addresses) ->
+                TABLE.update(tx, event, Map.of("addresses", CanonicalJson.text(Json.toTree(addresses))));
             case EdgeEvent.RouteStatusChanged(String routeId, String status, var reason) -> {
                 ViewWrites.of(tx)
                         .update("""

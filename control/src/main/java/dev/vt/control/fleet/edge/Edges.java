@@ -1,5 +1,6 @@
 package dev.vt.control.fleet.edge;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.crypto.ca.KnownCertificate;
 import dev.vt.control.crypto.ca.RenewedCertificate;
 import dev.vt.control.framework.http.Refusals;
@@ -11,6 +12,7 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -98,6 +100,24 @@ public final class Edges {
                     new EdgeCommand.Renew(new EdgeEvent.CertificateRenewed(renewal.apply(draft, edge.certificate())));
             draft.decided(EdgeDecider.decide(edge.status(), command), event -> encode(edgeId, event));
         });
+    }
+
+    /** Adds to the draft that the edges with a node's former address, which share its host, have the new one. */
+    public void replaceAddress(Draft draft, InetAddress from, InetAddress to) {
+        for (Edge edge : all()) {
+            List<String> before =
+                    edge.addresses().valueStream().map(JsonNode::asText).toList();
+            List<String> after = before.stream()
+                    .map(address -> InetAddress.ofLiteral(address).equals(from) ? to.getHostAddress() : address)
+                    .toList();
+            if (!edge.isRevoked() && !after.equals(before)) {
+                draft.expect(edge.key(), edge.row().resourceVersion())
+                        .append(encode(
+                                edge.id(),
+                                new EdgeEvent.AddressesSet(
+                                        after.stream().distinct().toList())));
+            }
+        }
     }
 
     /** Changes {@code enrolled} to {@code active} when the edge first connects. */

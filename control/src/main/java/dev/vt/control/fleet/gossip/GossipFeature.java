@@ -27,6 +27,7 @@ import dev.vt.gossip.GossipMember;
 import dev.vt.gossip.MemberState;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -189,5 +190,10 @@ public final class GossipFeature implements Feature {
         rings.advance(draft, ring.map(KeyRing::revision).orElse(0));
         Audit.allowed(draft, call, ROTATE, own.id());
         draft.change(Change.update("cluster", own.id(), own.name(), "rotates its gossip key"));
+    }
+
+    /** Returns the address that this server advertises if its machine does not have it. */
+    public Optional<InetAddress> missingAddress() {
+        return gossip.missingAddress();
     }
 }

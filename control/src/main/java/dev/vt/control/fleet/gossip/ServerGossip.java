@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -71,6 +72,18 @@ final class ServerGossip {
     /** Returns the member, for reading only. */
     Gossip member() {
         return gossip;
+    }
+
+    /** Returns the address that this server advertises if no interface of its machine has it, which is normal behind NAT. */
+    Optional<InetAddress> missingAddress() {
+        return gossip.address().map(InetSocketAddress::getAddress).filter(address -> {
+            try {
+                return !address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) == null;
+            } catch (SocketException e) {
+                log.debug("cannot list the network interfaces", e);
+                return false;
+            }
+        });
     }
 
     /** Returns the gossip addresses that the nodes have reported to this server. */

@@ -80,6 +80,6 @@ public final class Heartbeats {
 
     /** Returns the node's signals for display. */
     public NodeSignals signals(String nodeId) {
-        return NodeSignals.of(liveness.signals(nodeId), last(nodeId), config.get());
+        return NodeSignals.of(nodeId, liveness.signals(nodeId), last(nodeId), config.get());
     }
 }

@@ -42,6 +42,9 @@ sealed interface NodeCommand {
         }
     }
 
+    /** @param current the node's underlay addresses before the change */
+    record SetAddresses(List<String> current, List<String> wanted) implements NodeCommand {}
+
     /** Asks the node to generate a new WireGuard key. */
     record RotateKey(Instant now) implements NodeCommand {}
 

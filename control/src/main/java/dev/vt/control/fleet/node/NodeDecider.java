@@ -69,6 +69,8 @@ final class NodeDecider {
                 member.labels().equals(labels)
                         ? Decision.unchanged()
                         : Decision.accept(new NodeEvent.LabelsSet(labels));
+            case NodeCommand.SetAddresses(var current, var wanted) ->
+                current.equals(wanted) ? Decision.unchanged() : Decision.accept(new NodeEvent.AddressesSet(wanted));
             case NodeCommand.RotateKey(Instant now) -> rotate(member, now);
             case NodeCommand.ActivateKey(String publicKey, Instant activateAt) ->
                 member.overlayKey().isWanted()

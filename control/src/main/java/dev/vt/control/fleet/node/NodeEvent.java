@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.crypto.ca.RenewedCertificate;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.json.Schema.Size;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.EventCodec;
 import dev.vt.control.framework.resource.EventType;
@@ -81,6 +82,14 @@ public sealed interface NodeEvent {
     record LabelsSet(@Ref("labels") Map<String, @Text(max = 128) String> labels) implements NodeEvent {
         public LabelsSet {
             labels = Map.copyOf(labels);
+        }
+    }
+
+    /** @param underlay replaces the addresses at which peers can reach the node */
+    @EventType("node.addresses_set")
+    record AddressesSet(@Size(max = 16) List<@Text(max = 64) String> underlay) implements NodeEvent {
+        public AddressesSet {
+            underlay = List.copyOf(underlay);
         }
     }
 

@@ -19,6 +19,7 @@ public final class NodeFeature implements Feature {
     private final NodeHandlers handlers;
     private final NodeMonitor monitor;
     private final KeyRotator keys;
+    private final NodeAddresses addresses;
 
     /**
      * @param connected tests whether a node is connected to this server
@@ -30,13 +31,16 @@ public final class NodeFeature implements Feature {
             Nodes nodes,
             Heartbeats heartbeats,
             NodeConditions conditions,
+            NodeAddresses addresses,
             Predicate<String> connected,
             Predicate<String> elsewhere,
             List<NodeWorkloads> workloads,
             Supplier<DetectionSection> config,
             Supplier<NetworkSection> network,
             Clock clock) {
-        this.handlers = new NodeHandlers(mutations, state, nodes, heartbeats, conditions, connected, workloads);
+        this.handlers =
+                new NodeHandlers(mutations, state, nodes, heartbeats, conditions, addresses, connected, workloads);
+        this.addresses = addresses;
         this.monitor = new NodeMonitor(nodes, heartbeats, conditions, connected, elsewhere, config, clock);
         this.keys = new KeyRotator(nodes, heartbeats, network, clock);
     }
@@ -63,6 +67,6 @@ public final class NodeFeature implements Feature {
 
     @Override
     public List<Reconciler> reconcilers() {
-        return List.of(monitor, keys);
+        return List.of(monitor, keys, addresses);
     }
 }

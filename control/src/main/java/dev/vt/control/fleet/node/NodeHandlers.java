@@ -16,6 +16,7 @@ import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.eventlog.Precondition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +33,9 @@ final class NodeHandlers {
     record StateChange(@Nullable String reason, @Nullable Boolean force) {}
 
     /** The request body of an update: a JSON Merge Patch, so null removes a label. */
-    record Update(@Nullable Map<String, @Nullable String> labels) {}
+    record Update(
+            @Nullable Map<String, @Nullable String> labels,
+            @Nullable List<String> underlay) {}
 
     private static final String PATH = "/v1/nodes";
     private static final String ITEM = PATH + "/{node_id}";
@@ -42,6 +45,7 @@ final class NodeHandlers {
     private final Nodes nodes;
     private final Heartbeats heartbeats;
     private final NodeConditions conditions;
+    private final NodeAddresses addresses;
     private final Predicate<String> connected;
     private final List<NodeWorkloads> workloads;
 
@@ -51,6 +55,7 @@ final class NodeHandlers {
             Nodes nodes,
             Heartbeats heartbeats,
             NodeConditions conditions,
+            NodeAddresses addresses,
             Predicate<String> connected,
             List<NodeWorkloads> workloads) {
         this.mutations = mutations;
@@ -58,6 +63,7 @@ final class NodeHandlers {
         this.nodes = nodes;
         this.heartbeats = heartbeats;
         this.conditions = conditions;
+        this.addresses = addresses;
         this.connected = connected;
         this.workloads = List.copyOf(workloads);
     }
@@ -174,13 +180,30 @@ final class NodeHandlers {
     }
 
     private Reply update(Call call) {
-        Map<String, @Nullable String> labels =
-                Objects.requireNonNullElse(call.body(Update.class).labels(), Map.of());
-        return change(
+        Update body = call.body(Update.class);
+        Map<String, @Nullable String> labels = Objects.requireNonNullElse(body.labels(), Map.of());
+        Optional<List<String>> underlay =
+                Optional.ofNullable(body.underlay()).map(given -> NodeAddresses.checked("/underlay", given));
+        return mutations.run(
                 call,
-                "nodes.update",
-                node -> new NodeCommand.SetLabels(merged(node.labels(), labels)),
-                node -> "labels set");
+                draft -> {
+                    Node node = find(call);
+                    draft.target(node.key(), node.row().resourceVersion())
+                            .id("node", node.id())
+                            .resource(node.id());
+                    List<String> changes = new ArrayList<>();
+                    if (decided(draft, node, new NodeCommand.SetLabels(merged(node.labels(), labels)))) {
+                        changes.add("labels set");
+                    }
+                    if (underlay.isPresent() && addresses.set(draft, node, underlay.get())) {
+                        changes.add("address " + String.join(", ", underlay.get()));
+                    }
+                    if (!changes.isEmpty()) {
+                        Audit.allowed(draft, call, "nodes.update", node.id());
+                        draft.change(Change.update("node", node.id(), node.name(), String.join("; ", changes)));
+                    }
+                },
+                id -> nodes.find(id).map(this::show));
     }
 
     private static Map<String, String> merged(Map<String, String> now, Map<String, @Nullable String> patch) {

@@ -100,6 +100,7 @@ final class NodeProjection implements Projection {
             }
             case NodeEvent.CapacityUpdated updated -> putInventory(row, updated.inventory(), updated.allocatable());
             case NodeEvent.LabelsSet(var labels) -> row.put("labels", CanonicalJson.text(Json.toTree(labels)));
+            case NodeEvent.AddressesSet(var underlay) -> row.put("underlay", CanonicalJson.text(Json.toTree(underlay)));
             case NodeEvent.Fenced fenced -> row.put("fenced", true);
             case NodeEvent.CertificateRenewed(RenewedCertificate certificate) -> certificate.write(row);
             case NodeEvent.Upgraded(String agentVersion) -> row.put("agent_version", agentVersion);

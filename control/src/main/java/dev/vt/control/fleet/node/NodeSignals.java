@@ -1,13 +1,16 @@
 package dev.vt.control.fleet.node;
 
+import dev.vt.api.node.MissingAddress;
 import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.fleet.liveness.AgentReport;
 import dev.vt.control.fleet.liveness.Signals;
+import dev.vt.gossip.HealthEndpoint;
 import dev.vt.gossip.MemberState;
 import dev.vt.gossip.ProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -31,7 +34,9 @@ public record NodeSignals(Heartbeat heartbeat, MemberState gossip, ProbeResult p
     public enum Code {
         GOSSIP_BLOCKED,
         PROBE_BLOCKED,
-        CLOCK_OFFSET
+        CLOCK_OFFSET,
+        /** Gossip or probes fail, and the node's host does not have the address that they are sent to. */
+        ADDRESS_MISSING
     }
 
     /** Gossip and probes get this long to reach a node whose heartbeats arrive. */
@@ -47,7 +52,7 @@ public record NodeSignals(Heartbeat heartbeat, MemberState gossip, ProbeResult p
     }
 
     /** @param last the node's latest heartbeat */
-    static NodeSignals of(Signals signals, Optional<Heartbeats.Last> last, DetectionSection config) {
+    static NodeSignals of(String nodeId, Signals signals, Optional<Heartbeats.Last> last, DetectionSection config) {
         boolean heard = last.isPresent() && signals.silence().compareTo(new HealthRule(config).interruption()) < 0;
         if (signals.report().restarting() || !heard) {
             boolean restarting =
@@ -59,6 +64,12 @@ public record NodeSignals(Heartbeat heartbeat, MemberState gossip, ProbeResult p
                     List.of());
         }
         List<Condition> conditions = new ArrayList<>(blocked(signals));
+        Optional<MissingAddress> missing =
+                NodeAddresses.reported(last.orElseThrow().observed());
+        if (missing.isPresent() && !conditions.isEmpty()) {
+            conditions.clear();
+            conditions.add(addressMissing(nodeId, missing.get()));
+        }
         Duration offset = last.orElseThrow().clockOffset();
         if (offset.abs().compareTo(config.clockOffsetAdvice()) > 0) {
             conditions.add(new Condition(
@@ -68,6 +79,16 @@ public record NodeSignals(Heartbeat heartbeat, MemberState gossip, ProbeResult p
                     "on the node and the servers: timedatectl set-ntp true"));
         }
         return new NodeSignals(Heartbeat.OK, signals.gossip(), signals.probe(), conditions);
+    }
+
+    private static Condition addressMissing(String nodeId, MissingAddress missing) {
+        return new Condition(
+                Code.ADDRESS_MISSING,
+                "its machine does not have the address " + missing.address()
+                        + ", at which gossip or probes fail; either the address has"
+                        + " changed, or NAT does not forward the ports 7403-7404/udp and "
+                        + HealthEndpoint.PORTS.getFirst() + "/tcp",
+                "vt nodes set-address " + nodeId + " " + Objects.requireNonNullElse(missing.source(), "ADDRESS"));
     }
 
     private static List<Condition> blocked(Signals signals) {

@@ -1,5 +1,6 @@
 package dev.vt.control.framework.http;
 
+import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
@@ -22,7 +23,7 @@ import java.util.regex.Pattern;
  * the caller's thread and blocks. Thread-safe.
  *
  * <p>The first failed check determines the error. The order is: this server has left or diverged, no leader for a
- * mutation, read barrier not reached, the gate (token, rate limit, permissions), query parameters, idempotency key, and
+ * mutation, a full disk, read barrier not reached, the gate (token, rate limit, permissions), query parameters, idempotency key, and
  * the handler's own checks.
  */
 public final class Dispatcher implements AutoCloseable {
@@ -81,10 +82,18 @@ public final class Dispatcher implements AutoCloseable {
     private final ClusterRole role;
     private final Forwarder forwarder;
     private final HttpOptions options;
+    private final DiskGuard disk;
     private final Clock clock;
     private volatile boolean stopping;
 
-    public Dispatcher(HttpOptions options, Gate gate, ReadBarrier barrier, ClusterRole role, Clock clock) {
+    public Dispatcher(
+            HttpOptions options,
+            Gate gate,
+            ReadBarrier barrier,
+            ClusterRole role,
+            Supplier<DiskUsage> disk,
+            Clock clock) {
+        this.disk = new DiskGuard(disk);
         this.options = options;
         this.gate = gate;
         this.barrier = barrier;
@@ -105,6 +114,14 @@ public final class Dispatcher implements AutoCloseable {
      * @throws ProblemException if the request is refused
      */
     public Outcome dispatch(Request request, BiConsumer<String, String> answerHeaders) throws InterruptedException {
+        try {
+            return checkAndRun(request, answerHeaders);
+        } catch (ProblemException e) {
+            throw disk.explain(e);
+        }
+    }
+
+    private Outcome checkAndRun(Request request, BiConsumer<String, String> answerHeaders) throws InterruptedException {
         Endpoint endpoint = request.endpoint();
         Supplier<byte[]> body = once(request.body());
         refuseIfDepartedOrDiverged(endpoint);
@@ -114,6 +131,7 @@ public final class Dispatcher implements AutoCloseable {
                 return forwarded.get();
             }
         }
+        disk.requireSpace(endpoint);
         refuseWhenStale(endpoint);
         refuseWhenBehind(request);
         // Wait before the gate, because authentication and authorization also read the views.

@@ -90,6 +90,7 @@ public final class NodeNetworks implements Sources.Networks {
             case "node.state_changed",
                     "node.enrolled",
                     "node.labels_set",
+                    "node.addresses_set",
                     "node.deleted",
                     "node.overlay_key_requested",
                     "node.overlay_key_activated",

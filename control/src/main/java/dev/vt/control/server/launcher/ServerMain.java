@@ -28,6 +28,7 @@ import dev.vt.images.Platform;
 import dev.vt.images.client.RegistryClient;
 import dev.vt.images.client.RegistryOptions;
 import dev.vt.images.client.Retries;
+import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Ids;
 import dev.vt.kernel.IoErrors;
@@ -108,13 +109,14 @@ public final class ServerMain {
             return CONFLICT;
         } catch (PostgresException e) {
             log.error("cannot start the database", e.getCause());
-            System.err.println("error: " + e.getMessage());
+            System.err.println("error: " + e.getMessage() + fullDisk(config).orElse(""));
             return INTERNAL;
         } catch (RuntimeException e) {
             if (IoErrors.correctable(e).isEmpty()) {
                 log.error("server failed", e);
             }
-            System.err.println("error: the server failed: " + IoErrors.describe(e));
+            System.err.println("error: the server failed: " + IoErrors.describe(e)
+                    + fullDisk(config).orElse(""));
             return INTERNAL;
         } finally {
             stopped.countDown();
@@ -202,8 +204,10 @@ public final class ServerMain {
                 log.info("server ready http_port={}", server.httpPort());
                 while (!stop.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS) && !server.hasLeft()) {
                     Optional<String> failure = server.failure();
-                    if (failure.isPresent()) {
-                        return fail(failure.get());
+                    // A restart would fail on a full disk, so the only server stays up to tell its clients the cause.
+                    if (failure.isPresent()
+                            && (server.hasPeers() || fullDisk(config).isEmpty())) {
+                        return fail(failure.get(), config);
                     }
                 }
                 log.info("server stopping");
@@ -215,10 +219,18 @@ public final class ServerMain {
         }
     }
 
+    /** Returns the cause and the fix to append to an error message if the disk is full. */
+    private static Optional<String> fullDisk(ServerConfig config) {
+        return Optional.of(DiskUsage.measure(config.dataDir()))
+                .filter(disk -> disk.level() == DiskUsage.Level.FULL)
+                .map(disk -> "\nerror: " + disk.problem() + "\nhint: " + disk.fix());
+    }
+
     /** Returns an exit code on which the service manager restarts the server, and exits with it even if closing hangs. */
-    private static int fail(String reason) {
+    private static int fail(String reason, ServerConfig config) {
         log.error("server failed and must be restarted reason={}", reason);
-        System.err.println("error: the server failed: " + reason + "; start it again");
+        System.err.println("error: the server failed: " + reason + "; start it again"
+                + fullDisk(config).orElse(""));
         CompletableFuture.delayedExecutor(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> Runtime.getRuntime().halt(INTERNAL));
         return INTERNAL;

@@ -9,6 +9,7 @@ import dev.vt.control.cluster.membership.Servers.Server;
 import dev.vt.control.cluster.membership.StateComparison;
 import dev.vt.control.crypto.ca.ServerIdentity;
 import dev.vt.eventlog.ViewDigests;
+import dev.vt.kernel.DiskUsage;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -61,7 +62,10 @@ public final class ComparisonClient implements StateComparison.Peer {
                     answer.getFeatureLevel(),
                     Stream.concat(answer.getHeardNodesList().stream(), answer.getHeardEdgesList().stream())
                             .collect(Collectors.toSet()),
-                    new StateComparison.Followers(answer.getAuthoritiesList(), Set.copyOf(answer.getFollowersList()))));
+                    new StateComparison.Followers(answer.getAuthoritiesList(), Set.copyOf(answer.getFollowersList())),
+                    Optional.of(new DiskUsage(
+                                    answer.getDiskPath(), answer.getDiskTotalBytes(), answer.getDiskFreeBytes()))
+                            .filter(disk -> disk.totalBytes() > 0)));
         } catch (StatusRuntimeException | IOException e) {
             if (e instanceof StatusRuntimeException refused
                     && refused.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 
 /** The facade for VM backups. Thread-safe. */
 public final class VmBackups {
@@ -37,6 +38,13 @@ public final class VmBackups {
         this.stores = stores;
         this.keys = keys;
         this.clusterId = clusterId;
+    }
+
+    /** Returns the ids of the VMs that have a backup, including deleted VMs. */
+    public static Set<String> vmIds(Handle handle) {
+        return handle.createQuery("SELECT DISTINCT vm_id FROM vm_backups WHERE deleted_at IS NULL")
+                .mapTo(String.class)
+                .set();
     }
 
     public static boolean isBackupId(String jobId) {

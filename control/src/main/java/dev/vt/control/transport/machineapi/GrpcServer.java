@@ -19,6 +19,7 @@ import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.ViewDigests;
 import dev.vt.eventlog.store.SnapshotSource;
+import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.IdSource;
 import io.grpc.BindableService;
 import io.grpc.Server;
@@ -113,6 +114,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
             Supplier<SnapshotSource> snapshots,
             Supplier<List<ViewDigests>> views,
             Supplier<StateComparison.Followers> followers,
+            Supplier<DiskUsage> disk,
             BlobServer blobs,
             List<BindableService> others) {}
 
@@ -217,6 +219,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
                     wiring.heartbeats(),
                     wiring.presence(),
                     forServers.followers(),
+                    forServers.disk(),
                     forServers.blobs()));
             forServers.others().forEach(builder::addService);
         }

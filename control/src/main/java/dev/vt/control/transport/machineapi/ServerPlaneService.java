@@ -23,6 +23,7 @@ import dev.vt.eventlog.ViewDigests;
 import dev.vt.eventlog.store.EventStoreException;
 import dev.vt.eventlog.store.SnapshotRequest;
 import dev.vt.eventlog.store.SnapshotSource;
+import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
@@ -48,6 +49,7 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
     private final Heartbeats heartbeats;
     private final EdgePresence presence;
     private final Supplier<StateComparison.Followers> followers;
+    private final Supplier<DiskUsage> disk;
     private final BlobCalls blobs;
     private final Semaphore one = new Semaphore(1);
 
@@ -58,7 +60,9 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
             Heartbeats heartbeats,
             EdgePresence presence,
             Supplier<StateComparison.Followers> followers,
+            Supplier<DiskUsage> disk,
             BlobServer shelf) {
+        this.disk = disk;
         this.followers = followers;
         this.heartbeats = heartbeats;
         this.presence = presence;
@@ -100,7 +104,11 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
     public void compare(ServerCompareRequest request, StreamObserver<ServerCompareResponse> out) {
         try {
             StateComparison.Followers following = followers.get();
+            DiskUsage usage = disk.get();
             ServerCompareResponse.Builder answer = ServerCompareResponse.newBuilder()
+                    .setDiskPath(usage.path())
+                    .setDiskTotalBytes(usage.totalBytes())
+                    .setDiskFreeBytes(usage.freeBytes())
                     .setFeatureLevel(FeatureLevels.SUPPORTED)
                     .addAllAuthorities(following.authorities())
                     .addAllFollowers(following.members())

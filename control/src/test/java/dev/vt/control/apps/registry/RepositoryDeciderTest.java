@@ -66,7 +66,7 @@ class RepositoryDeciderTest {
         }
         for (RepositoryEvent event : events) {
             switch (event) {
-                case RepositoryEvent.Created _ -> {}
+                case RepositoryEvent.Created _, RepositoryEvent.ManifestFreed _ -> {}
                 case RepositoryEvent.ManifestPushed pushed -> {
                     PushedManifest manifest = Stream.of(A, B, manifest("c"))
                             .filter(each -> RepositoryEvent.ManifestPushed.of(each, pushed.tag())

@@ -3,11 +3,13 @@ package dev.vt.control.fleet.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.fleet.diskspace.MachineDisk;
 import dev.vt.control.fleet.gossip.ClusterMembers;
 import dev.vt.control.fleet.node.NodeSignals;
 import dev.vt.control.fleet.node.NodeState.Health;
 import dev.vt.gossip.MemberState;
 import dev.vt.gossip.ProbeResult;
+import dev.vt.kernel.DiskUsage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +31,8 @@ class ClusterChecksTest {
     private static List<String> check(
             List<Servers.Server> servers, ClusterChecks.BackupFacts backups, ClusterChecks.NodeFacts... nodes) {
         ClusterMembers members = new ClusterMembers("srv_0", null, List.of(), 0, 0);
-        return ClusterChecks.of(new ClusterChecks.Facts(NOW, "2", true, servers, List.of(nodes), members, backups))
+        return ClusterChecks.of(new ClusterChecks.Facts(
+                        NOW, "2", true, servers, List.of(nodes), members, backups, List.of(), Optional.empty()))
                 .stream()
                 .filter(check -> check.verdict() != Check.Verdict.OK)
                 .map(check -> check.verdict() + " " + check.name() + ": " + check.fix())
@@ -46,6 +49,49 @@ class ClusterChecksTest {
     void aHealthyClusterHasNoFindings() {
         assertThat(check(3, new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()), node(Health.ONLINE, "2")))
                 .isEmpty();
+    }
+
+    @Test
+    void lowDiskWarnsAndFullDiskFails() {
+        List<MachineDisk> disks = List.of(
+                new MachineDisk(ClusterMembers.Kind.SERVER, "srv_0", "s0", new DiskUsage("/s", 20L << 30, 0)),
+                new MachineDisk(ClusterMembers.Kind.NODE, "node_1", "one", new DiskUsage("/n", 20L << 30, 1L << 30)),
+                new MachineDisk(ClusterMembers.Kind.NODE, "node_2", "two", new DiskUsage("/n", 20L << 30, 9L << 30)));
+        ClusterMembers members = new ClusterMembers("srv_0", null, List.of(), 0, 0);
+        ClusterChecks.BackupFacts backups = new ClusterChecks.BackupFacts(true, List.of(), Optional.empty());
+        assertThat(ClusterChecks.of(new ClusterChecks.Facts(
+                        NOW, "2", false, List.of(), List.of(), members, backups, disks, Optional.empty())))
+                .filteredOn(check -> check.name().equals("disks"))
+                .extracting(check -> check.verdict() + " " + check.text())
+                .containsExactly(
+                        "FAIL server s0: the disk of /s is full: 0 MiB of 20.0 GiB free",
+                        "WARN node one: the disk of /n is nearly full: 1.0 GiB of 20.0 GiB free");
+    }
+
+    @Test
+    void serverThatLacksItsAddressIsNamedOnlyIfGossipFails() {
+        NodeSignals.Condition blocked = new NodeSignals.Condition(NodeSignals.Code.GOSSIP_BLOCKED, "blocked", "ufw");
+        assertThat(portsWithoutServerAddress(node(Health.ONLINE, "2")).verdict())
+                .isEqualTo(Check.Verdict.OK);
+        assertThat(portsWithoutServerAddress(node(Health.ONLINE, "2", blocked)).text())
+                .contains("this server advertises 192.0.2.1, which its machine does not have");
+    }
+
+    private static Check portsWithoutServerAddress(ClusterChecks.NodeFacts node) {
+        ClusterChecks.Facts facts = new ClusterChecks.Facts(
+                NOW,
+                "2",
+                false,
+                List.of(),
+                List.of(node),
+                new ClusterMembers("srv_0", null, List.of(), 0, 0),
+                new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()),
+                List.of(),
+                Optional.of("192.0.2.1"));
+        return ClusterChecks.of(facts).stream()
+                .filter(check -> check.name().equals("ports"))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -106,6 +152,6 @@ class ClusterChecksTest {
                         3,
                         new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()),
                         new ClusterChecks.NodeFacts("one", Health.ONLINE, "2", false, false, signals)))
-                .containsExactly("WARN ports: drain and delete the node, then enroll it again with --address IP");
+                .containsExactly("WARN ports: vt nodes set-address one ADDRESS");
     }
 }

@@ -33,7 +33,6 @@ class ErrorCodesTest {
     private static final Map<ErrorCode, String> NOT_BROUGHT_ABOUT = reasons(
             "a key provider that becomes unavailable at run time; the key file is read at start-up",
                     "master_key_unavailable",
-            "less than 1 GiB free on the disk that the tests run on", "server_disk_full",
             "an unresponsive registry; covered by the tests of the registry client", "registry_unavailable");
 
     private static Map<ErrorCode, String> reasons(String... reasonsAndCodes) {

@@ -2,6 +2,7 @@ package dev.vt.control.framework.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.Ids;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
@@ -74,6 +75,7 @@ class SlowClientTest {
                     }
                 },
                 ClusterRole.ALONE,
+                () -> new DiskUsage("/data", 0, 0),
                 Clock.systemUTC());
         server = HttpServer.start(
                 options,

@@ -16,6 +16,7 @@ import dev.vt.control.framework.http.Gate;
 import dev.vt.control.framework.http.HttpOptions;
 import dev.vt.control.framework.http.ReadBarrier;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.Ids;
 import dev.vt.kernel.Json;
 import io.grpc.ManagedChannel;
@@ -108,6 +109,7 @@ class SlowReaderTest {
                     }
                 },
                 ClusterRole.ALONE,
+                () -> new DiskUsage("/data", 0, 0),
                 Clock.systemUTC());
         RpcMethod method = method(watched);
         RpcApi.Wiring wiring = new RpcApi.Wiring(

@@ -1,0 +1,153 @@
+package dev.vt.control.deploy.imageretention;
+
+import dev.vt.control.apps.registry.RegistryContent;
+import dev.vt.control.apps.registry.StoredRepository;
+import dev.vt.control.apps.registry.StoredRepository.Manifest;
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.cluster.blob.BlobUpkeep;
+import dev.vt.control.cluster.config.section.RegistrySection;
+import dev.vt.control.cluster.membership.ClusterCondition;
+import dev.vt.control.cluster.membership.FeatureLevels;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SystemMutations.Outcome;
+import dev.vt.eventlog.SideOperation;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees images on its reconciler thread. The first time that a cluster has any to free, it only announces that, and waits
+ * as long as a pushed image is retained, so that an upgrade deletes nothing unnoticed.
+ */
+public final class ImageRetention implements Feature, Reconciler {
+    private static final Logger log = LoggerFactory.getLogger(ImageRetention.class);
+    private static final Duration PERIOD = Duration.ofHours(1);
+    /** Per repository and run, for freeing and for restoring. Both fit into one batch. */
+    private static final int MAX_MANIFESTS = 80;
+
+    private static final String RECORD_KIND = "image_retention";
+    private static final String ANNOUNCED_AT = "announced_at";
+
+    private final ClusterDomain cluster;
+    private final RegistryContent registry;
+
+    public ImageRetention(ClusterDomain cluster, RegistryContent registry) {
+        this.cluster = cluster;
+        this.registry = registry;
+    }
+
+    @Override
+    public String name() {
+        return "image-retention";
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(this);
+    }
+
+    @Override
+    public Duration period() {
+        return PERIOD;
+    }
+
+    @Override
+    public boolean wakesOn(String eventType) {
+        return eventType.startsWith("config.");
+    }
+
+    @Override
+    public ReconcileReport reconcile() {
+        RegistrySection config = cluster.committedConfig().registry();
+        List<String> ids = registry.repositoryIds();
+        if (ids.isEmpty() || cluster.store.featureLevel() < FeatureLevels.SUPPORTED) {
+            return ReconcileReport.NOTHING;
+        }
+        Instant now = cluster.context.clock().instant();
+        boolean enabled = config.keepReleases() > 0;
+        Optional<Instant> start = start(cluster, config);
+        boolean started = enabled && start.filter(now::isAfter).isPresent();
+        ImageUses uses = cluster.store.read(
+                handle -> ImageUses.read(handle, enabled ? config.keepReleases() : Integer.MAX_VALUE));
+        // The margin allows for the clocks of the other servers, which remove the content independently.
+        Instant restorableSince = now.minus(BlobUpkeep.GRACE_PERIOD).plus(PERIOD);
+        List<Outcome> outcomes = new ArrayList<>();
+        int expired = 0;
+        for (String id : ids) {
+            Optional<StoredRepository> repository = registry.read(id, restorableSince);
+            if (repository.isEmpty()) {
+                log.warn("no image of a repository is freed while one of its indexes is missing repository={}", id);
+                continue;
+            }
+            RetentionPlanner.Plan plan = RetentionPlanner.plan(repository.get(), uses, now.minus(config.keepPushed()));
+            expired += plan.free().size();
+            apply(repository.get(), started ? first(plan.free()) : List.of(), first(plan.restore()))
+                    .ifPresent(outcomes::add);
+        }
+        if (enabled && start.isEmpty() && expired > 0) {
+            log.warn("unused images will be freed manifests={} from={}", expired, now.plus(config.keepPushed()));
+            byte[] content = now.toString().getBytes(StandardCharsets.US_ASCII);
+            outcomes.add(cluster.context
+                    .system()
+                    .asSystem(
+                            name(),
+                            draft -> draft.side(new SideOperation.Put(RECORD_KIND, ANNOUNCED_AT, content, null))));
+        }
+        return ReconcileReport.of(ids.size(), outcomes);
+    }
+
+    private static List<Manifest> first(List<Manifest> manifests) {
+        return manifests.stream().limit(MAX_MANIFESTS).toList();
+    }
+
+    private Optional<Outcome> apply(StoredRepository repository, List<Manifest> free, List<Manifest> restore) {
+        if (free.isEmpty() && restore.isEmpty()) {
+            return Optional.empty();
+        }
+        Outcome outcome =
+                cluster.context.system().asSystem(name(), draft -> registry.change(draft, repository, free, restore));
+        if (outcome instanceof Outcome.Applied) {
+            free.forEach(manifest -> log.info(
+                    "image freed repository={} digest={} tags={}",
+                    repository.path(),
+                    manifest.digest(),
+                    manifest.tags()));
+            restore.forEach(manifest -> log.info(
+                    "freed image is needed again repository={} digest={}", repository.path(), manifest.digest()));
+        }
+        return Optional.of(outcome);
+    }
+
+    /** Returns when freeing starts or started; empty if it has not been announced. */
+    private static Optional<Instant> start(ClusterDomain cluster, RegistrySection config) {
+        return cluster.store
+                .side(RECORD_KIND, ANNOUNCED_AT)
+                .map(record -> Instant.parse(new String(record.content(), StandardCharsets.US_ASCII))
+                        .plus(config.keepPushed()));
+    }
+
+    /** Returns the announcement until freeing starts. */
+    public static List<ClusterCondition> conditions(ClusterDomain cluster) {
+        RegistrySection config = cluster.committedConfig().registry();
+        return start(cluster, config)
+                .filter(start -> config.keepReleases() > 0
+                        && start.isAfter(cluster.context.clock().instant()))
+                .map(start -> new ClusterCondition(
+                        "images_expiring",
+                        "from " + start.truncatedTo(ChronoUnit.SECONDS)
+                                + ", the built-in registry frees unused images, including those"
+                                + " of releases before the last " + config.keepReleases()
+                                + " of each environment; to retain all images: vt config set registry.keep_releases=0",
+                        null))
+                .stream()
+                .toList();
+    }
+}
