@@ -30,11 +30,11 @@ $(OUT)/vt-init: $(OBJECTS)
 	mv $@.new $@
 
 # The host's side of a container: dev.vt.runtime.container runs it.
-$(OUT)/vt-container: $(OUT)/obj/vt-container.o $(patsubst %,$(OUT)/obj/%.o,files net)
+$(OUT)/vt-container: $(patsubst container/%.c,$(OUT)/obj/container/%.o,$(sort $(wildcard container/*.c))) $(patsubst %,$(OUT)/obj/%.o,files net)
 	musl-gcc $(CFLAGS) $(LDFLAGS) -o $@.new $(START) $^ $(END)
 	mv $@.new $@
 
-$(OUT)/obj/vt-container.o: container/main.c $(HEADERS) Makefile
+$(OUT)/obj/container/%.o: container/%.c $(wildcard container/*.h) $(HEADERS) Makefile
 	@mkdir -p $(@D)
 	musl-gcc $(CFLAGS) $(KERNEL_HEADERS) -c -o $@ $<
 

@@ -1,6 +1,10 @@
 // vt-container: makes the root of one container and hands it to an OCI runtime, on the host, as root.
 //
-//   vt-container --dir DIR --first-uid N --init FILE [--root FILE] [--scratch FILE] [--nic NAME] [--hide PATH]... -- RUNTIME create...
+//   vt-container --dir DIR --first-uid N --init FILE [--root FILE] [--scratch FILE] [--nic NAME] [--hide PATH]...
+//                [--volume FILE UUID ro|rw PATH]... -- RUNTIME create...
+//   vt-container freeze|thaw …   see volume.h
+//   vt-container convert …       see convert.h
+//   vt-container features        prints "volumes"; a launcher that predates volumes would ignore --volume
 //
 // Everything it mounts is in a mount namespace of its own, which the container inherits and nobody else has: with the container's last
 // process the mounts go, and with them the loop devices. A loop device keeps the open file that it was given, and so that file's lock
@@ -11,52 +15,31 @@
 //   init          the container's first program, read-only
 //   rootfs        image and scratch, one over the other, their owners shifted to the container's range of users
 //   control.sock  where the container's init listens; it inherits the socket as descriptor 3
+//   volumeN       the name of the loop device of each volume, counted from 0
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <linux/loop.h>
 #include <sched.h>
 #include <signal.h>
-#include <stdarg.h>
-#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "../src/files.h"
 #include "../src/net.h"
+#include "convert.h"
+#include "host.h"
+#include "image_owners.h"
+#include "volume.h"
 
-enum { HIDDEN = 4, LOCK_TRIES = 50, LOCK_PAUSE_US = 20000, LOOP_TRIES = 64, EXIT_LOCKED = 75, CONTROL_FD = 3 };
-enum { USERS = 65536 };
-
-// From the kernel's linux/mount.h, which does not go together with the C library's sys/mount.h.
-struct id_map_attributes {
-    uint64_t set;
-    uint64_t clear;
-    uint64_t propagation;
-    uint64_t userns_fd;
-};
-enum { CLONE_TREE = 1, ATTRIBUTE_IDMAP = 0x00100000, MOVE_FROM_EMPTY_PATH = 4 };
-
-static void __attribute__((noreturn, format(printf, 1, 2))) die(const char *format, ...) {
-    int error = errno;
-    va_list arguments;
-    va_start(arguments, format);
-    vfprintf(stderr, format, arguments);
-    va_end(arguments);
-    fprintf(stderr, ": %s\n", strerror(error));
-    exit(1);
-}
+enum { HIDDEN = 4, VOLUMES = 8, CONTROL_FD = 3 };
 
 // ---- who to kill
 
@@ -77,89 +60,6 @@ static void name_process(long pid) {
 
 // ---- mounts
 
-// A user namespace that only says which users of a file system are which of the host's.
-static int user_map(long first_uid) {
-    int ready[2];
-    if (pipe2(ready, O_CLOEXEC) < 0) {
-        die("pipe");
-    }
-    pid_t child = fork();
-    if (child == 0) {
-        prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
-        ssize_t told = unshare(CLONE_NEWUSER) == 0 ? write(ready[1], "", 1) : -1;
-        while (told == 1) {
-            pause();
-        }
-        _exit(1);
-    }
-    close(ready[1]);
-    char byte;
-    if (child < 0 || read(ready[0], &byte, 1) != 1) {
-        die("user namespace");
-    }
-    close(ready[0]);
-    char path[64];
-    char map[64];
-    snprintf(map, sizeof map, "0 %ld %d", first_uid, USERS);
-    snprintf(path, sizeof path, "/proc/%d/uid_map", child);
-    bool mapped = file_write_existing(path, map);
-    snprintf(path, sizeof path, "/proc/%d/gid_map", child);
-    mapped = mapped && file_write_existing(path, map);
-    snprintf(path, sizeof path, "/proc/%d/ns/user", child);
-    int fd = mapped ? open(path, O_RDONLY | O_CLOEXEC) : -1;
-    if (fd < 0) {
-        die("users from %ld", first_uid);
-    }
-    kill(child, SIGKILL);
-    waitpid(child, NULL, 0);
-    return fd;
-}
-
-static int open_disk(const char *file, bool read_only) {
-    int fd = open(file, (read_only ? O_RDONLY : O_RDWR) | O_CLOEXEC);
-    if (fd < 0) {
-        die("%s", strrchr(file, '/') ? strrchr(file, '/') + 1 : file);
-    }
-    for (int tries = 0; !read_only && flock(fd, LOCK_EX | LOCK_NB) < 0; tries++) {
-        if (errno != EWOULDBLOCK || tries == LOCK_TRIES) {
-            fprintf(stderr, "disk is locked\n");
-            exit(EXIT_LOCKED);
-        }
-        usleep(LOCK_PAUSE_US);
-    }
-    return fd;
-}
-
-// The device goes when nothing is mounted from it any more.
-static int loop_device(int disk, bool read_only, char path[32]) {
-    int control = open("/dev/loop-control", O_RDWR | O_CLOEXEC);
-    if (control < 0) {
-        die("/dev/loop-control");
-    }
-    for (int tries = 0; tries < LOOP_TRIES; tries++) {
-        int number = ioctl(control, LOOP_CTL_GET_FREE);
-        if (number < 0) {
-            die("no free loop device");
-        }
-        snprintf(path, 32, "/dev/loop%d", number);
-        int device = open(path, (read_only ? O_RDONLY : O_RDWR) | O_CLOEXEC);
-        struct loop_config config = {.fd = (uint32_t)disk,
-                                     .info = {.lo_flags = LO_FLAGS_AUTOCLEAR | (read_only ? LO_FLAGS_READ_ONLY : 0)}};
-        if (device >= 0 && ioctl(device, LOOP_CONFIGURE, &config) == 0) {
-            close(control);
-            return device;
-        }
-        if (device >= 0) {
-            close(device);
-        }
-        if (errno != EBUSY && errno != ENOENT && errno != ENXIO) {  // somebody else took it, or it is being made
-            die("%s", path);
-        }
-    }
-    errno = EBUSY;
-    die("loop device");
-}
-
 static void make_directory(const char *path, mode_t mode) {
     if (mkdir(path, mode) < 0 && errno != EEXIST) {
         die("%s", path);
@@ -176,22 +76,6 @@ static void mount_disk(const char *file, bool read_only, const char *type, const
     }
     close(loop);
     close(disk);
-}
-
-// Replaces a mount by one of the same tree whose owners are shifted.
-static void shift_owners(const char *target, int users) {
-    int tree = (int)syscall(SYS_open_tree, AT_FDCWD, target, CLONE_TREE | O_CLOEXEC);
-    if (tree < 0) {
-        die("open_tree %s", target);
-    }
-    struct id_map_attributes attributes = {.set = ATTRIBUTE_IDMAP, .userns_fd = (uint64_t)users};
-    if (syscall(SYS_mount_setattr, tree, "", AT_EMPTY_PATH, &attributes, sizeof attributes) < 0) {
-        die("this kernel cannot shift the owners of %s", target);
-    }
-    if (umount2(target, MNT_DETACH) < 0 || syscall(SYS_move_mount, tree, "", AT_FDCWD, target, MOVE_FROM_EMPTY_PATH) < 0) {
-        die("move_mount %s", target);
-    }
-    close(tree);
 }
 
 // The container's users may not be let into the directory that init lies in; this one they pass.
@@ -215,10 +99,8 @@ static void make_root(const char *image, const char *scratch, long first_uid) {
         }
         return;
     }
-    int users = user_map(first_uid);
     mount_disk(image, true, "squashfs", NULL, "image");
-    shift_owners("image", users);
-    close(users);
+    shift_image_owners(first_uid);
     if (scratch != NULL) {
         mount_disk(scratch, false, "ext4", "barrier=0", "scratch");
     } else {
@@ -273,6 +155,20 @@ static void create(char **runtime) {
 }
 
 int main(int argc, char **argv) {
+    if (argc == 2 && strcmp(argv[1], "features") == 0) {
+        return puts("volumes") < 0;
+    }
+    if (argc == 4 && strcmp(argv[1], "convert") == 0) {
+        return convert(argv[2], argv[3]);
+    }
+    if (argc == 5 && strcmp(argv[1], "freeze") == 0) {
+        return volume_freeze(argv[2], argv[3], atoi(argv[4]));
+    }
+    if (argc == 4 && strcmp(argv[1], "thaw") == 0) {
+        return volume_thaw(argv[2], argv[3]);
+    }
+    struct volume volumes[VOLUMES];
+    size_t volume_count = 0;
     const char *directory = NULL;
     const char *init = NULL;
     const char *image = NULL;
@@ -297,6 +193,13 @@ int main(int argc, char **argv) {
             nic = argv[i + 1];
         } else if (strcmp(argv[i], "--hide") == 0 && hidden_count < HIDDEN) {
             hidden[hidden_count++] = argv[i + 1];
+        } else if (strcmp(argv[i], "--volume") == 0 && volume_count < VOLUMES && i + 4 < argc) {
+            volumes[volume_count++] = (struct volume){
+                .file = argv[i + 1], .uuid = argv[i + 2], .read_only = strcmp(argv[i + 3], "ro") == 0, .path = argv[i + 4]};
+            i += 3;
+        } else {
+            fprintf(stderr, "unexpected argument %s\n", argv[i]);
+            return 2;
         }
     }
     if (directory == NULL || init == NULL || first_uid < USERS || i + 1 >= argc) {
@@ -316,6 +219,9 @@ int main(int argc, char **argv) {
     }
     show_init(init);
     make_root(image, scratch, first_uid);
+    for (size_t v = 0; v < volume_count; v++) {
+        volume_mount(&volumes[v], v, first_uid);
+    }
     listen_for_host();
     create(argv + i + 1);
     char pid[32];

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "files.h"
+#include "volumes.h"
 
 static bool in_container;
 
@@ -25,6 +26,7 @@ static bool failed(const char *what, char *why, size_t why_size) {
 }
 
 bool container_root(const struct config *config, char *why, size_t why_size) {
+    volumes_initialize_mounted(config);  // first: a working directory on a new volume would make it look used
     if (!make_tmp()) {
         return failed("/tmp", why, why_size);
     }

@@ -24,9 +24,9 @@ static const char *mount_failed(const char *what, char *why, size_t why_size) {
     return "mount_failed";
 }
 
-// Makes and opens a directory below / without following a link in any component; -1 and errno.
-static int open_mount_point(const char *path) {
-    int at = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
+// Makes and opens a directory below `root` without following a link in any component; -1 and errno.
+static int open_mount_point(const char *root, const char *path) {
+    int at = open(root, O_PATH | O_DIRECTORY | O_CLOEXEC);
     while (at >= 0 && *path != '\0') {
         path++;  // the slash
         char name[NAME_MAX + 1];
@@ -107,7 +107,7 @@ const char *volumes_mount(const struct config *config, char *why, size_t why_siz
             snprintf(why, why_size, "%s: not the expected file system", device);
             return "fs_mismatch";
         }
-        int target = open_mount_point(volume->path);
+        int target = open_mount_point("/", volume->path);
         if (target < 0) {
             return mount_failed(volume->path, why, why_size);
         }
@@ -130,6 +130,23 @@ const char *volumes_mount(const struct config *config, char *why, size_t why_siz
     }
     make_directories(config->workdir);  // a volume may have covered it; a failure shows when the workload starts
     return NULL;
+}
+
+void volumes_initialize_mounted(const struct config *config) {
+    for (size_t i = 0; i < config->volume_count; i++) {
+        const struct config_volume *volume = &config->volumes[i];
+        if (volume->read_only) {
+            continue;
+        }
+        int covered = open_mount_point("/run/vt/image", volume->path);
+        if (covered < 0) {  // the image has no such directory, so the volume starts from an empty one
+            covered = open_mount_point("/run/vt", "/empty");
+        }
+        if (covered >= 0) {
+            initialize_if_new(config, volume->path, covered);
+            close(covered);
+        }
+    }
 }
 
 // What still uses a volume was killed, and may take a moment to be gone. If it does not, the volume is at least made read-only, which puts

@@ -8,6 +8,8 @@
 
 // vdc, vdd … at their paths. NULL, or the detail of volume_attach_failed.
 const char *volumes_mount(const struct config *config, char *why, size_t why_size);
+// In a container, where the host has mounted the volumes and shows the image at /run/vt/image: fills those that are new.
+void volumes_initialize_mounted(const struct config *config);
 // All of them, the last first.
 void volumes_unmount(void);
 

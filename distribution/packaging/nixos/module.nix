@@ -111,7 +111,7 @@ in
         assertion = cfg.agent.settings.server != [ ];
         message = "services.vt.agent.settings.server must list at least one server";
       }];
-      boot.kernelModules = [ "tun" "vxlan" "wireguard" ];
+      boot.kernelModules = [ "loop" "overlay" "squashfs" "tun" "veth" "vxlan" "wireguard" ];
       networking.firewall.allowedUDPPorts = [ 7403 7404 51820 ];
       networking.firewall.allowedTCPPorts = [ 7410 ];
       environment.etc."vt/agent.toml".source = configFile "agent";

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests real microVMs that write to a full host disk. */
 @Tag("matrix")
-class FullDiskOnQemuTest extends QemuNodeWithVolumes {
+class FullDiskOnQemuTest extends NodeWithVolumes {
     private static final String WRITE =
             "busybox dd if=/dev/urandom bs=1M count=16 | busybox tee /data/%s | busybox md5sum; busybox sync";
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";

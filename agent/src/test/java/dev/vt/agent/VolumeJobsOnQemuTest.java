@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests volume snapshots and backups on a node with real microVMs. */
-class VolumeJobsOnQemuTest extends QemuNodeWithVolumes {
+class VolumeJobsOnQemuTest extends NodeWithVolumes {
     /** A VM that is writing is frozen, paused for the copy, and resumed. */
     @Test
     void aSnapshotOfARunningVmIsConsistent() throws Exception {

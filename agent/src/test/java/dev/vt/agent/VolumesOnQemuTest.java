@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests volumes in real microVMs. */
-class VolumesOnQemuTest extends QemuNodeWithVolumes {
+class VolumesOnQemuTest extends NodeWithVolumes {
     /** The lifecycle of a volume: created, written, detached, attached to the next instance, grown, deleted. */
     @Test
     void bytesOutliveTheInstanceThatWroteThem() throws Exception {

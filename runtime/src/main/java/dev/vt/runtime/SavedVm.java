@@ -41,13 +41,17 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
         json.put("cpu_weight", spec.cpuWeight());
         ArrayNode disks = json.putArray("disks");
         for (VmSpec.Disk disk : spec.disks()) {
-            disks.addObject()
+            ObjectNode saved = disks.addObject()
                     .put("path", disk.path().toString())
                     .put("format", disk.format().name())
                     .put("read_only", disk.readOnly())
                     .put("serial", disk.serial())
                     .put("exclusive", disk.exclusive())
                     .put("empty_bytes", disk.emptyBytes());
+            VmSpec.HostMount mount = disk.hostMount();
+            if (mount != null) {
+                saved.put("mount_path", mount.path()).put("fs_uuid", mount.fsUuid());
+            }
         }
         ArrayNode nics = json.putArray("nics");
         for (VmSpec.Nic nic : spec.nics()) {
@@ -68,7 +72,10 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
                     disk.path("read_only").asBoolean(),
                     textOrNull(disk.path("serial")),
                     disk.path("exclusive").asBoolean(),
-                    disk.path("empty_bytes").asLong()));
+                    disk.path("empty_bytes").asLong(),
+                    disk.has("mount_path")
+                            ? new VmSpec.HostMount(text(disk, "mount_path"), text(disk, "fs_uuid"))
+                            : null));
         }
         List<VmSpec.Nic> nics = new ArrayList<>();
         for (JsonNode nic : json.path("nics")) {

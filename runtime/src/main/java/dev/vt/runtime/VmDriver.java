@@ -40,6 +40,11 @@ public interface VmDriver extends AutoCloseable {
         return NetworkDevice.TAP;
     }
 
+    /** Returns the volume operations of a driver whose volumes the host mounts; empty if guests mount their own. */
+    default Optional<HostVolumes> hostVolumes() {
+        return Optional.empty();
+    }
+
     /**
      * Returns the uid that must own this VM's tap and reserves it until {@link #destroy}; empty if the driver uses no
      * tap.
@@ -116,7 +121,7 @@ public interface VmDriver extends AutoCloseable {
         throw unsupported(Capability.STANDBY);
     }
 
-    /** any → stopped, within 2 s, without the guest's help. */
+    /** any → stopped, without the guest's help. Takes at most 2 s, plus the time to flush {@link HostVolumes}. */
     void kill(String vmId);
 
     /** running → paused. */

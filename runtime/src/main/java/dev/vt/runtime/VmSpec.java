@@ -102,6 +102,8 @@ public record VmSpec(
      * @param exclusive whether the VM must lock the file with flock(2) to start; the lock lasts as long as its process
      * @param emptyBytes the size of the second disk if it is a disposable, initially empty ext4, otherwise 0. A driver
      *     may replace such a file with the empty disk that its base snapshot has mounted.
+     * @param hostMount where the host mounts the disk for a driver with {@link HostVolumes}. Setting it asserts that no
+     *     VM has written the disk. Null for every other disk.
      */
     public record Disk(
             Path path,
@@ -109,7 +111,18 @@ public record VmSpec(
             boolean readOnly,
             @Nullable String serial,
             boolean exclusive,
-            long emptyBytes) {
+            long emptyBytes,
+            @Nullable HostMount hostMount) {
+        public Disk(
+                Path path,
+                Format format,
+                boolean readOnly,
+                @Nullable String serial,
+                boolean exclusive,
+                long emptyBytes) {
+            this(path, format, readOnly, serial, exclusive, emptyBytes, null);
+        }
+
         public Disk(Path path, Format format, boolean readOnly, @Nullable String serial, boolean exclusive) {
             this(path, format, readOnly, serial, exclusive, 0);
         }
@@ -118,6 +131,14 @@ public record VmSpec(
             this(path, Format.RAW, readOnly, serial, exclusive);
         }
     }
+
+    /**
+     * The mount of a volume in a container.
+     *
+     * @param path absolute and normalized
+     * @param fsUuid the UUID that the disk's ext4 must have
+     */
+    public record HostMount(String path, String fsUuid) {}
 
     public enum Format {
         /** A file or a block device; supported by every driver. */

@@ -31,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * that after the job has ended.
  */
 public final class BootJob {
+    /** The mark, and the instance's reason code, while the boot waits for the conversion of a volume. */
+    public static final String CONVERTING = "volume_converting";
+
     private static final Logger log = LoggerFactory.getLogger(BootJob.class);
     private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
 
@@ -143,11 +146,12 @@ public final class BootJob {
         } catch (BootException e) {
             fail(e.outcome(), e);
         } catch (VmDriverException e) {
-            boolean busy = e.detail().equals("disk_busy");
             fail(
-                    busy
-                            ? new PlatformFailure("volume_attach_failed", "busy")
-                            : new PlatformFailure("driver_start_failed", e.detail()),
+                    switch (e.detail()) {
+                        case "disk_busy" -> new PlatformFailure("volume_attach_failed", "busy");
+                        case "fs_mismatch", "mount_failed" -> new PlatformFailure("volume_attach_failed", e.detail());
+                        default -> new PlatformFailure("driver_start_failed", e.detail());
+                    },
                     e);
         } catch (ChannelException e) {
             fail(new PlatformFailure("driver_start_failed", detail(e)), e);
@@ -252,7 +256,7 @@ public final class BootJob {
 
     private List<VmSpec.Disk> attachVolumes() throws InterruptedException {
         try {
-            return machine.attachVolumes();
+            return machine.attachVolumes(() -> reached(CONVERTING));
         } finally {
             if (!spec.mounts().isEmpty()) {
                 reached("volumes"); // failures are timed too

@@ -15,6 +15,9 @@ public sealed interface BootOutcome {
     /** The reason code of a highly available VM that waits for its node's lease. */
     String LEASE_EXPIRED = "lease_expired";
 
+    /** The reason code if a volume cannot be converted for a container. The detail gives the cause and the fix. */
+    String CONVERSION_FAILED = "volume_conversion_failed";
+
     /** Returns the reason code, which is never empty. */
     String reason();
 

@@ -3,6 +3,7 @@ package dev.vt.agent.boot;
 import dev.vt.api.node.DataDisk;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.rootfs.RootFilesystem;
+import dev.vt.runtime.HostVolumes;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDrivers;
 import dev.vt.runtime.VmSpec;
@@ -140,11 +141,16 @@ public record BootResources(
         /**
          * Claims volumes for an instance, first growing those that have been resized.
          *
+         * @param host present if the host will mount them. The call then blocks while a volume that a VM could have
+         *     written is converted.
+         * @param converting called before the call waits for a conversion
          * @return their devices, in the order of the mounts
          * @throws BootException {@code volume_attach_failed} with {@code not_on_node}, {@code busy} or
-         *     {@code fs_mismatch}; volumes claimed earlier stay claimed
+         *     {@code fs_mismatch}, or {@code volume_conversion_failed} with a message; volumes claimed earlier stay claimed
          */
-        List<Path> attach(String instanceId, List<WorkloadSpec.Mount> mounts) throws InterruptedException;
+        List<Path> attach(
+                String instanceId, List<WorkloadSpec.Mount> mounts, Optional<HostVolumes> host, Runnable converting)
+                throws InterruptedException;
 
         /** Marks the instance's volumes as in use. */
         void started(String instanceId);

@@ -96,18 +96,26 @@ public final class VmProvisioner {
     /**
      * Attaches the volumes in id order, so that the device layout is the same on every boot. Init identifies them by
      * file system UUID.
+     *
+     * @param converting called if the call waits for the conversion of a volume
      */
-    List<VmSpec.Disk> attachVolumes() throws InterruptedException {
+    List<VmSpec.Disk> attachVolumes(Runnable converting) throws InterruptedException {
         if (spec.mounts().stream().anyMatch(mount -> !MountPaths.isAllowed(mount.path()))) {
             throw new BootException("volume_attach_failed", "path_invalid", null);
         }
         List<WorkloadSpec.Mount> mounts = spec.mounts().stream()
                 .sorted(Comparator.comparing(WorkloadSpec.Mount::volumeId))
                 .toList();
-        List<Path> files = host.volumes().attach(spec.instanceId(), mounts);
+        List<Path> files = host.volumes().attach(spec.instanceId(), mounts, driver.hostVolumes(), converting);
         return IntStream.range(0, files.size())
-                .mapToObj(i -> new VmSpec.Disk(files.get(i), mounts.get(i).readOnly(), "volume", true))
+                .mapToObj(i -> volume(files.get(i), mounts.get(i)))
                 .toList();
+    }
+
+    private VmSpec.Disk volume(Path device, WorkloadSpec.Mount mount) {
+        VmSpec.HostMount hostMount =
+                driver.hostVolumes().isPresent() ? new VmSpec.HostMount(mount.path(), mount.fsUuid()) : null;
+        return new VmSpec.Disk(device, VmSpec.Format.RAW, mount.readOnly(), "volume", true, 0, hostMount);
     }
 
     /**

@@ -2,8 +2,11 @@ package dev.vt.agent.diskjob;
 
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;
+import dev.vt.runtime.HostVolumes;
+import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Takes a point-in-time copy of a disk that a guest is writing to. The guest gets two seconds to freeze its file
  * system; if it does not, the copy is only {@code crash} consistent. On pools without reflinks the VM is also paused.
  * A VM that is starting or stopping cannot be paused, so the copy waits for it, and is repeated if the VM starts or stops
- * meanwhile. Thread-safe.
+ * meanwhile. A container's volume is frozen by the host instead, for the whole copy (ADR 193). Thread-safe.
  */
 public final class ConsistentCopy {
     private static final Logger log = LoggerFactory.getLogger(ConsistentCopy.class);
@@ -70,6 +73,17 @@ public final class ConsistentCopy {
     public JobResult run(String holder, LongSupplier copy, Runnable undo) throws InterruptedException {
         if (pool.pausesWriters()) {
             return copyPaused(holder, copy, undo, true);
+        }
+        Optional<HostVolumes.Frozen> onHost = freezeOnHost(holder);
+        if (onHost.isPresent()) {
+            long bytes;
+            boolean stayedFrozen;
+            try {
+                bytes = copy.getAsLong();
+            } finally {
+                stayedFrozen = onHost.get().thaw();
+            }
+            return end(bytes, stayedFrozen);
         }
         Optional<GuestChannel> frozen = freeze(holder);
         long frozenAt = System.nanoTime();
@@ -137,10 +151,17 @@ public final class ConsistentCopy {
         boolean application = frozen && isStillFrozen(pausedAt);
         long bytes;
         boolean stayedPaused = false;
+        Optional<HostVolumes.Frozen> onHost = Optional.empty();
         try {
+            // The host writes a container's dirty pages even while it is paused.
+            onHost = freezeOnHost(holder);
+            application |= onHost.isPresent();
             bytes = copy.getAsLong();
         } finally {
-            stayedPaused = pause.isPresent() ? pause.get().end() : pool.isFree(deviceId);
+            boolean stayedFrozen = onHost.map(HostVolumes.Frozen::thaw)
+                    .orElseGet(
+                            () -> pause.isEmpty() || guests.hostVolumes(holder).isEmpty());
+            stayedPaused = (pause.isPresent() ? pause.get().end() : pool.isFree(deviceId)) && stayedFrozen;
             // The guest's clock was paused too, and would lag further with each copy.
             guests.channel(holder).ifPresent(channel -> send("clock", () -> channel.clock(Instant.now())));
         }
@@ -163,6 +184,20 @@ public final class ConsistentCopy {
 
     private static boolean isStillFrozen(long frozenAt) {
         return System.nanoTime() - frozenAt < CERTAINLY_FROZEN.toNanos();
+    }
+
+    /** Returns empty unless the host has mounted the device for a container. */
+    private Optional<HostVolumes.Frozen> freezeOnHost(String holder) throws InterruptedException {
+        Optional<HostVolumes> host = guests.hostVolumes(holder);
+        Optional<Path> device =
+                host.flatMap(volumes -> pool.device(deviceId).filter(file -> volumes.isMounted(holder, file)));
+        try {
+            return host.isPresent() && device.isPresent()
+                    ? Optional.of(host.get().freeze(holder, device.get(), maxPause))
+                    : Optional.empty();
+        } catch (VmDriverException e) {
+            throw new PoolException(PoolException.Problem.DRIVER_ERROR, "could not freeze " + deviceId, e);
+        }
     }
 
     /** Returns the guest's channel if its file system is now frozen. */

@@ -1,5 +1,6 @@
 package dev.vt.agent.diskjob;
 
+import dev.vt.runtime.HostVolumes;
 import dev.vt.runtime.channel.GuestChannel;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,11 @@ public interface GuestAccess {
      * @return empty if no VM is running
      */
     Optional<Pause> pause(String instanceId, Duration limit) throws InterruptedException;
+
+    /** Returns the volume operations of an instance's driver, if the host mounts its volumes. */
+    default Optional<HostVolumes> hostVolumes(String instanceId) {
+        return Optional.empty();
+    }
 
     /** The handle of a paused VM. */
     interface Pause {

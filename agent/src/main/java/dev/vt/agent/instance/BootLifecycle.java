@@ -152,6 +152,15 @@ final class BootLifecycle {
             return;
         }
         InstanceRecord known = state.record();
+        if (marked.mark().equals(BootJob.CONVERTING)) {
+            state.save(known.withHistory(known.history()
+                    .withReason(
+                            BootJob.CONVERTING, "copying a volume's files to a file system that a container can use")));
+            return;
+        }
+        if (known.history().reason().equals(BootJob.CONVERTING) && marked.mark().equals("devices")) {
+            known = known.withHistory(known.history().withReason("", ""));
+        }
         InstanceRecord next = known.withBoot(known.requireBoot().marked(marked.mark(), marked.atMs()));
         if (marked.mark().equals("devices")) {
             state.save(next.withPhase(Phase.BOOTING));

@@ -10,6 +10,7 @@ import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.ByteChannelPair;
+import dev.vt.runtime.HostVolumes;
 import dev.vt.runtime.Migration;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
@@ -374,6 +375,11 @@ public final class Instances {
                         .contains(volumeId))
                 .map(VmState::id)
                 .toList();
+    }
+
+    /** See {@link VmDriver#hostVolumes}. */
+    public Optional<HostVolumes> hostVolumes(String instanceId) {
+        return node.host().driver(instanceId, null).hostVolumes();
     }
 
     /** Returns the open channel of an instance in any phase. */

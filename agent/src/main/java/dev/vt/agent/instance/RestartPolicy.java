@@ -82,6 +82,7 @@ final class RestartPolicy {
         if (ends.size() >= CRASH_LOOP_ENDS) {
             // A failed pull or boot leaves no output of the process, so its cause and fix must stay in the status.
             String detail = outcome.reason().equals("image_pull_failed")
+                            || outcome.reason().equals(BootOutcome.CONVERSION_FAILED)
                             || outcome.reason().equals(StartFailures.REASON)
                     ? outcome.reason() + ": " + StartFailures.explain(outcome.reason(), outcome.detail())
                     : outcome.reason();

@@ -64,6 +64,7 @@ import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Ids;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.DriverFacts;
+import dev.vt.runtime.HostVolumes;
 import dev.vt.runtime.VmDrivers;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.GuestChannel;
@@ -448,6 +449,11 @@ public final class Agent implements AutoCloseable {
         @Override
         public boolean isBusy(String instanceId) {
             return instances.isBusy(instanceId);
+        }
+
+        @Override
+        public Optional<HostVolumes> hostVolumes(String instanceId) {
+            return instances.hostVolumes(instanceId);
         }
 
         @Override

@@ -53,7 +53,12 @@ public final class FileSystemTools {
         if (replayed.status() != CLEAN && replayed.status() != CORRECTED) {
             return false;
         }
-        return sandbox.run(device, CHECK_LIMIT, List.of("e2fsck", "-f", "-n", "/dev/stdin"))
+        return isClean(device);
+    }
+
+    /** Returns whether the ext4 file system has no errors, without changing it. Its journal is ignored. */
+    public boolean isClean(Path device) throws InterruptedException {
+        return sandbox.inspect(device, CHECK_LIMIT, List.of("e2fsck", "-f", "-n", "/dev/stdin"))
                         .status()
                 == CLEAN;
     }

@@ -9,6 +9,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,32 @@ final class ToolSandbox {
                 program,
                 limit,
                 program(source, limit, program).redirectOutput(Redirect.appendTo(target.toFile())));
+    }
+
+    /**
+     * Runs a program with read access to a device, and waits for it.
+     *
+     * @throws ToolException if it could not be run or timed out
+     */
+    Result inspect(Path device, Duration limit, List<String> program) throws InterruptedException {
+        try {
+            try {
+                share(device, UID, "rw-r-----");
+                return read(device, limit, program);
+            } finally {
+                share(device, 0, "rw-------");
+            }
+        } catch (IOException e) {
+            throw new ToolException("could not run " + program.getFirst(), e);
+        }
+    }
+
+    private void share(Path device, int gid, String permissions) throws IOException {
+        if (root) {
+            Files.setAttribute(device, "unix:uid", 0);
+            Files.setAttribute(device, "unix:gid", gid);
+            Files.setPosixFilePermissions(device, PosixFilePermissions.fromString(permissions));
+        }
     }
 
     private Result runAsOwner(List<Path> devices, List<String> program, Duration limit, ProcessBuilder confined)

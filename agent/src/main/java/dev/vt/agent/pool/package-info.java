@@ -8,7 +8,7 @@
  * </pre>
  *
  * <p>A device or snapshot is complete as soon as it has its name; until then it is a
- * {@link dev.vt.agent.pool.StagedDevice}. Programs that parse file systems get only staged devices, and run in a
+ * {@link dev.vt.agent.pool.StagedDevice}. Programs that parse file systems can write only staged devices, and run in a
  * {@link dev.vt.agent.pool.ToolSandbox}.
  *
  * <p>A device is locked with flock(2). A VM takes the lock before it runs and holds it for the life of its process,

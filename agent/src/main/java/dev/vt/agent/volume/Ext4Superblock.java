@@ -19,6 +19,7 @@ final class Ext4Superblock {
     private static final int LOG_BLOCK_SIZE = 0x18;
     private static final int MAGIC = 0x38;
     private static final int INCOMPATIBLE = 0x60;
+    private static final int NEEDS_RECOVERY = 0x4;
     private static final int HAS_64_BIT = 0x80;
     private static final int UUID_AT = 0x68;
     private static final int BLOCKS_HIGH = 0x150;
@@ -45,6 +46,13 @@ final class Ext4Superblock {
                 .filter(block -> block.getShort(MAGIC) == (short) 0xef53
                         && Long.reverseBytes(block.getLong(UUID_AT)) == wanted.getMostSignificantBits()
                         && Long.reverseBytes(block.getLong(UUID_AT + 8)) == wanted.getLeastSignificantBits())
+                .isPresent();
+    }
+
+    /** Returns whether the journal must be replayed, because the file system was not unmounted. */
+    static boolean needsRecovery(Path device) throws IOException {
+        return read(device)
+                .filter(block -> (block.getInt(INCOMPATIBLE) & NEEDS_RECOVERY) != 0)
                 .isPresent();
     }
 

@@ -1,6 +1,7 @@
 package dev.vt.agent.volume;
 
 import dev.vt.agent.actor.Mailbox;
+import dev.vt.agent.boot.BootJob;
 import dev.vt.agent.diskjob.JobResult;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;
@@ -12,6 +13,7 @@ import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.PlannedVolume.Desired;
 import dev.vt.api.node.VolumeJob;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.runtime.HostVolumes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,43 +36,11 @@ final class VolumeActor {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
     private static final Duration MAX_RETRY = Duration.ofMinutes(5);
 
-    /** A message to a volume's actor. */
-    sealed interface Message {
-        /**
-         * Sets the desired state.
-         *
-         * @param jobs the plan's jobs for this volume
-         */
-        record Desire(PlannedVolume volume, List<VolumeJob> jobs) implements Message {}
-
-        /**
-         * Attaches the volume to an instance.
-         *
-         * @param answer completed with the device's path, or with {@link AttachRefused}
-         */
-        record Attach(String instanceId, WorkloadSpec.Mount mount, CompletableFuture<Path> answer) implements Message {}
-
-        /**
-         * Reports a change of the attached instance.
-         *
-         * @param status {@code IN_USE}, {@code DETACHING}, or {@code AVAILABLE} once the VM is confirmed to have exited
-         */
-        record Holder(String instanceId, Status status) implements Message {}
-
-        record JobEnded(String jobId, JobResult end) implements Message {}
-
-        /** The plan omits the volume. Its data is left untouched, and only finished state is cleaned up. */
-        record Unnamed() implements Message {}
-
-        record StatusAcknowledged(Status status) implements Message {}
-
-        record JobAcknowledged(String jobId, JobResult end) implements Message {}
-    }
-
     private final VolumeServices node;
-    private final Mailbox<Message> mailbox;
+    private final Mailbox<VolumeMessage> mailbox;
     private final AtomicReference<VolumeRecord> record;
     private final VolumeJobs jobs;
+    private final VolumeConversion conversion;
     private boolean named = true;
     /**
      * When to retry a failed create, lookup or delete; {@link Instant#MAX} if none has failed. A new plan retries
@@ -87,19 +57,21 @@ final class VolumeActor {
         this.mailbox = new Mailbox<>(MAILBOX, node.timeline());
         this.record = new AtomicReference<>(initial);
         this.jobs = new VolumeJobs(node, limits, known, new JobListener());
+        this.conversion = new VolumeConversion(
+                node, limits.conversions(), end -> mailbox.putUninterruptibly(new VolumeMessage.ConversionEnded(end)));
     }
 
     /** Sets the desired state, replacing older ones in the mailbox. Never blocks. */
     void desire(PlannedVolume volume, List<VolumeJob> wanted) {
-        mailbox.replace(Message.Desire.class::isInstance, new Message.Desire(volume, wanted));
+        mailbox.replace(VolumeMessage.Desire.class::isInstance, new VolumeMessage.Desire(volume, wanted));
     }
 
     void unnamed() {
-        mailbox.replace(Message.Unnamed.class::isInstance, new Message.Unnamed());
+        mailbox.replace(VolumeMessage.Unnamed.class::isInstance, new VolumeMessage.Unnamed());
     }
 
     /** Blocks while the mailbox is full. Returns false if the message cannot be delivered. */
-    boolean deliver(Message message) {
+    boolean deliver(VolumeMessage message) {
         return mailbox.send(message);
     }
 
@@ -134,7 +106,7 @@ final class VolumeActor {
                 if (finished) {
                     return;
                 }
-                Optional<Message> message = mailbox.take(deadline());
+                Optional<VolumeMessage> message = mailbox.take(deadline());
                 if (message.isPresent()) {
                     try {
                         handle(message.get());
@@ -149,10 +121,14 @@ final class VolumeActor {
             }
         } finally {
             jobs.shutDown();
+            conversion.shutDown();
         }
     }
 
     private void resume() {
+        if (record().reason().equals(BootJob.CONVERTING) && conversion.running().isEmpty()) {
+            persist(record().withReason("", "")); // the previous agent process was interrupted
+        }
         VolumeRecord known = record();
         if (known.status() != Status.CREATING && known.status() != Status.DELETING && !known.acknowledged()) {
             send(known);
@@ -222,7 +198,8 @@ final class VolumeActor {
             save(known.withStatus(known.holder() == null ? Status.AVAILABLE : Status.IN_USE, pool.size(known.id())));
             return true;
         }
-        return jobs.begin(pool, this::record);
+        // A snapshot would read the device while the conversion replaces it.
+        return conversion.running().isEmpty() && jobs.begin(pool, this::record);
     }
 
     /** Verifies the UUID and size of a device that was copied to this node, before it can be attached. */
@@ -255,9 +232,10 @@ final class VolumeActor {
         PlannedVolume wanted = known.planned();
         try (StagedDevice staged = pool.stage(known.id(), wanted.sizeBytes())) {
             node.tools().makeExt4(staged.path(), wanted.fsUuid());
+            HostOrigin origin = HostOrigin.of(staged.path()).orElse(null);
             staged.commit();
             log.info("volume created volume={} pool={} size_bytes={}", known.id(), pool.name(), wanted.sizeBytes());
-            save(known.withStatus(Status.AVAILABLE, wanted.sizeBytes()));
+            save(known.withHostOrigin(origin).withStatus(Status.AVAILABLE, wanted.sizeBytes()));
             return true;
         } catch (PoolException e) {
             log.warn("could not create volume volume={}", known.id(), e);
@@ -286,8 +264,9 @@ final class VolumeActor {
         if (known.holder() != null) {
             return false;
         }
-        if (jobs.isBusy()) {
+        if (jobs.isBusy() || conversion.running().isPresent()) {
             jobs.dropAll();
+            conversion.cancel();
             return false;
         }
         if (!mayTry()) {
@@ -308,26 +287,30 @@ final class VolumeActor {
         return true;
     }
 
-    private void handle(Message message) {
+    private void handle(VolumeMessage message) {
         switch (message) {
-            case Message.Desire desire -> onDesire(desire);
-            case Message.Attach attach -> onAttach(attach);
-            case Message.Holder holder -> onHolder(holder);
-            case Message.JobEnded(String jobId, JobResult end) -> jobs.ended(jobId, end, record());
-            case Message.Unnamed() -> {
+            case VolumeMessage.Desire desire -> onDesire(desire);
+            case VolumeMessage.Attach attach -> onAttach(attach);
+            case VolumeMessage.Holder holder -> onHolder(holder);
+            case VolumeMessage.JobEnded(String jobId, JobResult end) -> jobs.ended(jobId, end, record());
+            case VolumeMessage.ConversionEnded(VolumeConversion.Ended end) -> {
+                save(conversion.ended(end, record()));
+                end.job().done().complete(null);
+            }
+            case VolumeMessage.Unnamed() -> {
                 named = false;
                 jobs.desire(List.of());
             }
-            case Message.StatusAcknowledged(Status status) -> {
+            case VolumeMessage.StatusAcknowledged(Status status) -> {
                 if (status == record().status()) {
                     persist(record().withAcknowledged());
                 }
             }
-            case Message.JobAcknowledged(String jobId, JobResult end) -> jobs.acknowledged(jobId, end);
+            case VolumeMessage.JobAcknowledged(String jobId, JobResult end) -> jobs.acknowledged(jobId, end);
         }
     }
 
-    private void onDesire(Message.Desire desire) {
+    private void onDesire(VolumeMessage.Desire desire) {
         VolumeRecord known = record();
         if (desire.volume().generation() < known.planned().generation()) {
             return;
@@ -342,19 +325,19 @@ final class VolumeActor {
         pool.ifPresent(in -> jobs.freeSnapshots(in, desire.volume()));
     }
 
-    private void onAttach(Message.Attach attach) {
+    private void onAttach(VolumeMessage.Attach attach) {
         try {
-            attach.answer().complete(attach(attach.instanceId(), attach.mount()));
+            attach.answer().complete(attach(attach.instanceId(), attach.mount(), attach.host()));
         } catch (AttachRefused e) {
             attach.answer().completeExceptionally(e);
         }
     }
 
     /**
-     * Enforces two rules, independently of the servers: a volume has at most one holder, and a missing device is never
-     * replaced by an empty one.
+     * Enforces three rules, independently of the servers: a volume has at most one holder, a missing device is never
+     * replaced by an empty one, and the host mounts no device that a VM could have written.
      */
-    private Path attach(String instanceId, WorkloadSpec.Mount mount) throws AttachRefused {
+    private Path attach(String instanceId, WorkloadSpec.Mount mount, Optional<HostVolumes> host) throws AttachRefused {
         VolumeRecord known = record();
         Pool pool = node.pool(known.planned().pool()).orElseThrow(() -> new AttachRefused("not_on_node"));
         boolean ours =
@@ -371,9 +354,20 @@ final class VolumeActor {
                 || jobs.needsExclusiveAccess(pool)) {
             throw new AttachRefused("busy");
         }
+        Optional<CompletableFuture<Void>> converting = conversion.running();
+        if (converting.isPresent()) {
+            if (host.isEmpty()) {
+                conversion.cancel(); // a VM can use the original
+            }
+            throw AttachRefused.until(converting.get());
+        }
         try {
             if (!pool.isFree(known.id())) {
                 throw new AttachRefused("busy");
+            }
+            Path device = pool.device(known.id()).orElseThrow(() -> new AttachRefused("not_on_node"));
+            if (host.isPresent()) {
+                requireMountable(pool, device, host.get());
             }
             if (pool.size(known.id()) < known.planned().sizeBytes()) {
                 pool.grow(known.id(), known.planned().sizeBytes());
@@ -382,21 +376,52 @@ final class VolumeActor {
                         known.id(),
                         known.planned().sizeBytes());
             }
-            save(known.withHolder(instanceId).withStatus(Status.ATTACHING, pool.size(known.id())));
-            return pool.device(known.id()).orElseThrow(() -> new AttachRefused("not_on_node"));
+            // The origin is cleared on disk before a VM gets the device, even read-only.
+            save(known.withHostOrigin(host.isPresent() ? known.hostOrigin() : null)
+                    .withHolder(instanceId)
+                    .withStatus(Status.ATTACHING, pool.size(known.id())));
+            return device;
         } catch (PoolException e) {
             log.warn("could not attach volume volume={} instance={}", known.id(), instanceId, e);
             throw new AttachRefused(e.problem() == PoolException.Problem.NOT_ON_NODE ? "not_on_node" : "busy");
         }
     }
 
-    private void onHolder(Message.Holder change) {
+    /** Starts a conversion unless the host may mount the device, and can give it its planned size. */
+    private void requireMountable(Pool pool, Path device, HostVolumes host) throws AttachRefused {
+        VolumeRecord known = record();
+        if (HostOrigin.of(device).filter(known::isMountableByHost).isPresent()
+                && (pool.size(known.id()) >= known.planned().sizeBytes() || host.growsWhenMounted())) {
+            return;
+        }
+        Optional<String> failure = conversion.recentFailure(known.planned());
+        if (failure.isPresent()) {
+            throw AttachRefused.notConverted(failure.get());
+        }
+        if (jobs.isTakingSnapshot()) {
+            throw new AttachRefused("busy");
+        }
+        save(conversion.begin(pool, host, known));
+        throw AttachRefused.until(conversion.running().orElseThrow());
+    }
+
+    private void onHolder(VolumeMessage.Holder change) {
         VolumeRecord known = record();
         if (!known.isHeldBy(change.instanceId()) || known.status() == change.status()) {
             return;
         }
-        VolumeRecord next = change.status() == Status.AVAILABLE ? known.withHolder(null) : known;
+        VolumeRecord next = change.status() == Status.AVAILABLE ? released(known) : known;
         save(next.withStatus(change.status(), known.sizeBytes()));
+    }
+
+    /** Records the device as its container left it, so that any later change makes its origin unknown. */
+    private VolumeRecord released(VolumeRecord known) {
+        HostOrigin origin = node.pool(known.planned().pool())
+                .flatMap(pool -> pool.device(known.id()))
+                .flatMap(HostOrigin::of)
+                .filter(known::isMountableByHost)
+                .orElse(null);
+        return known.withHostOrigin(origin).withHolder(null);
     }
 
     /** Persists the record and reports its status. */
@@ -428,31 +453,18 @@ final class VolumeActor {
                                 of.detail(),
                                 of.sizeBytes(),
                                 node.timeline().instant()),
-                        () -> deliver(new Message.StatusAcknowledged(status)));
-    }
-
-    /** Thrown when a volume cannot be attached. The message is the detail code of {@code volume_attach_failed}. */
-    static final class AttachRefused extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        AttachRefused(String detail) {
-            super(detail);
-        }
-
-        String detail() {
-            return String.valueOf(getMessage());
-        }
+                        () -> deliver(new VolumeMessage.StatusAcknowledged(status)));
     }
 
     private final class JobListener implements VolumeJobs.Listener {
         @Override
         public void ended(String jobId, JobResult end) {
-            mailbox.putUninterruptibly(new Message.JobEnded(jobId, end));
+            mailbox.putUninterruptibly(new VolumeMessage.JobEnded(jobId, end));
         }
 
         @Override
         public void acknowledged(String jobId, JobResult end) {
-            deliver(new Message.JobAcknowledged(jobId, end));
+            deliver(new VolumeMessage.JobAcknowledged(jobId, end));
         }
     }
 }

@@ -197,6 +197,10 @@ final class VolumeJobs {
         return running.values().stream().anyMatch(thread -> thread.job().kind() == VolumeJob.Kind.RESTORE);
     }
 
+    boolean isTakingSnapshot() {
+        return running.values().stream().anyMatch(thread -> thread.job().kind() == VolumeJob.Kind.SNAPSHOT);
+    }
+
     boolean isBusy() {
         return !running.isEmpty();
     }

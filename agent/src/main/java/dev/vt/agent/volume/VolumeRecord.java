@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * The persisted state of one volume, {@code objects/volume/<id>.json}.
  *
  * @param planned the newest desired state
- * @param reason the reason code in status {@code error}; otherwise empty
+ * @param reason the reason code in status {@code error}, or that of a conversion; otherwise empty
  * @param holder the instance that it is attached to, if any
  * @param acknowledged whether a server has stored this status
+ * @param hostOrigin null if a VM could have written the device
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -25,7 +26,8 @@ record VolumeRecord(
         String detail,
         @Nullable String holder,
         long sizeBytes,
-        boolean acknowledged) {
+        boolean acknowledged,
+        @Nullable HostOrigin hostOrigin) {
 
     /** The lifecycle status of a volume. The name in lower case is reported to servers. */
     enum Status {
@@ -52,7 +54,7 @@ record VolumeRecord(
     }
 
     static VolumeRecord fresh(PlannedVolume planned) {
-        return new VolumeRecord(planned, Status.CREATING, "", "", null, 0, true);
+        return new VolumeRecord(planned, Status.CREATING, "", "", null, 0, true, null);
     }
 
     /**
@@ -68,23 +70,40 @@ record VolumeRecord(
     }
 
     VolumeRecord withPlanned(PlannedVolume next) {
-        return new VolumeRecord(next, status, reason, detail, holder, sizeBytes, acknowledged);
+        return new VolumeRecord(next, status, reason, detail, holder, sizeBytes, acknowledged, hostOrigin);
     }
 
     VolumeRecord withStatus(Status next, long bytes) {
-        return new VolumeRecord(planned, next, "", "", holder, bytes, false);
+        return new VolumeRecord(planned, next, "", "", holder, bytes, false, hostOrigin);
     }
 
     VolumeRecord withError(String code, String why) {
-        return new VolumeRecord(planned, Status.ERROR, code, why, holder, sizeBytes, false);
+        return new VolumeRecord(planned, Status.ERROR, code, why, holder, sizeBytes, false, hostOrigin);
     }
 
     VolumeRecord withHolder(@Nullable String instanceId) {
-        return new VolumeRecord(planned, status, reason, detail, instanceId, sizeBytes, acknowledged);
+        return new VolumeRecord(planned, status, reason, detail, instanceId, sizeBytes, acknowledged, hostOrigin);
     }
 
     VolumeRecord withAcknowledged() {
-        return new VolumeRecord(planned, status, reason, detail, holder, sizeBytes, true);
+        return new VolumeRecord(planned, status, reason, detail, holder, sizeBytes, true, hostOrigin);
+    }
+
+    /** Explains the current status without changing it. */
+    VolumeRecord withReason(String code, String why) {
+        return new VolumeRecord(planned, status, code, why, holder, sizeBytes, false, hostOrigin);
+    }
+
+    VolumeRecord withHostOrigin(@Nullable HostOrigin origin) {
+        return new VolumeRecord(planned, status, reason, detail, holder, sizeBytes, acknowledged, origin);
+    }
+
+    /**
+     * Returns whether the host may mount the device that now has this identity. A device that a container holds is
+     * expected to have changed.
+     */
+    boolean isMountableByHost(HostOrigin current) {
+        return hostOrigin != null && (holder == null ? hostOrigin.equals(current) : hostOrigin.isSameFile(current));
     }
 
     boolean isHeldBy(String instanceId) {

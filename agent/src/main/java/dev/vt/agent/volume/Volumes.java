@@ -4,19 +4,19 @@ import dev.vt.agent.actor.Supervisor;
 import dev.vt.agent.boot.BootException;
 import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.pool.Pool;
-import dev.vt.agent.volume.VolumeActor.AttachRefused;
-import dev.vt.agent.volume.VolumeActor.Message;
 import dev.vt.agent.volume.VolumeRecord.Status;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.VolumeJob;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.runtime.HostVolumes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -93,34 +93,55 @@ public final class Volumes implements BootResources.Volumes {
         VolumeActor actor = start(VolumeRecord.fresh(volume).withHolder(holder), List.of());
         if (holder != null && node.guests().holders(volume.volumeId()).isEmpty()) {
             // The VM exited before the actor existed to be notified.
-            actor.deliver(new Message.Holder(holder, Status.AVAILABLE));
+            actor.deliver(new VolumeMessage.Holder(holder, Status.AVAILABLE));
         }
         return actor;
     }
 
     @Override
-    public List<Path> attach(String instanceId, List<WorkloadSpec.Mount> mounts) throws InterruptedException {
+    public List<Path> attach(
+            String instanceId, List<WorkloadSpec.Mount> mounts, Optional<HostVolumes> host, Runnable converting)
+            throws InterruptedException {
         List<Path> devices = new ArrayList<>();
         for (WorkloadSpec.Mount mount : mounts) {
-            devices.add(attach(instanceId, mount));
+            devices.add(attachConverted(instanceId, mount, host, converting));
         }
         return devices;
     }
 
-    private Path attach(String instanceId, WorkloadSpec.Mount mount) throws InterruptedException {
+    private Path attachConverted(
+            String instanceId, WorkloadSpec.Mount mount, Optional<HostVolumes> host, Runnable converting)
+            throws InterruptedException {
+        try {
+            return attach(instanceId, mount, host);
+        } catch (AttachRefused refused) {
+            CompletableFuture<Void> conversion = refused.conversion().orElseThrow(refused::toBootException);
+            converting.run();
+            try {
+                conversion.get(ConversionJob.LIMIT.toSeconds(), TimeUnit.SECONDS);
+                return attach(instanceId, mount, host);
+            } catch (AttachRefused again) {
+                throw again.toBootException();
+            } catch (ExecutionException | TimeoutException e) {
+                throw new BootException("volume_attach_failed", "busy", e);
+            }
+        }
+    }
+
+    private Path attach(String instanceId, WorkloadSpec.Mount mount, Optional<HostVolumes> host)
+            throws AttachRefused, InterruptedException {
         Running running = actors.get(mount.volumeId());
         if (running == null) {
             throw new BootException("volume_attach_failed", "not_on_node", null);
         }
         CompletableFuture<Path> answer = new CompletableFuture<>();
-        if (!running.actor().deliver(new Message.Attach(instanceId, mount, answer))) {
+        if (!running.actor().deliver(new VolumeMessage.Attach(instanceId, mount, host, answer))) {
             throw new BootException("volume_attach_failed", "busy", null);
         }
         try {
             return answer.get(ATTACH_LIMIT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            String detail = e.getCause() instanceof AttachRefused refused ? refused.detail() : "busy";
-            throw new BootException("volume_attach_failed", detail, e);
+            throw e.getCause() instanceof AttachRefused refused ? refused : new AttachRefused("busy");
         } catch (TimeoutException e) {
             release(running, instanceId);
             throw new BootException("volume_attach_failed", "busy", e);
@@ -132,7 +153,7 @@ public final class Volumes implements BootResources.Volumes {
 
     /** Releases an abandoned attachment, which the actor may still complete. */
     private static void release(Running running, String instanceId) {
-        running.actor().deliver(new Message.Holder(instanceId, Status.AVAILABLE));
+        running.actor().deliver(new VolumeMessage.Holder(instanceId, Status.AVAILABLE));
     }
 
     @Override
@@ -153,7 +174,7 @@ public final class Volumes implements BootResources.Volumes {
     private void notifyHeldVolumes(String instanceId, Status status) {
         for (Running running : actors.values()) {
             if (running.actor().record().isHeldBy(instanceId)) {
-                running.actor().deliver(new Message.Holder(instanceId, status));
+                running.actor().deliver(new VolumeMessage.Holder(instanceId, status));
             }
         }
     }
@@ -167,7 +188,7 @@ public final class Volumes implements BootResources.Volumes {
                         "releasing volume of an instance that no longer exists volume={} instance={}",
                         running.actor().record().id(),
                         holder);
-                running.actor().deliver(new Message.Holder(holder, Status.AVAILABLE));
+                running.actor().deliver(new VolumeMessage.Holder(holder, Status.AVAILABLE));
             }
         }
     }

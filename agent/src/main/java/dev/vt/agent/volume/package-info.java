@@ -15,6 +15,9 @@
  * <p>Three checks prevent a double attachment: the actor tracks the holder, asks the drivers whether another VM lists
  * the volume, and tests the device's lock, which the VM itself holds (ADR 58).
  *
+ * <p>A container's volumes are mounted by the host. That needs a {@link dev.vt.agent.volume.HostOrigin}, which only
+ * creation and a {@link dev.vt.agent.volume.ConversionJob} grant, and which attachment to a VM revokes (ADR 192).
+ *
  * <p><b>Architecture Invariant:</b> a device is created only if the plan requests it, and deleted only if the plan
  * marks it {@code deleted}.
  */

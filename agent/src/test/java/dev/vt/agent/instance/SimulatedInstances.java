@@ -19,6 +19,7 @@ import dev.vt.images.ImageException;
 import dev.vt.images.RegistryCredentials;
 import dev.vt.images.rootfs.ImageRequest;
 import dev.vt.images.rootfs.RootFilesystem;
+import dev.vt.runtime.HostVolumes;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDrivers;
 import dev.vt.runtime.VmSpec;
@@ -152,7 +153,11 @@ abstract class SimulatedInstances {
                 },
                 new BootResources.Volumes() {
                     @Override
-                    public List<Path> attach(String instanceId, List<WorkloadSpec.Mount> mounts) {
+                    public List<Path> attach(
+                            String instanceId,
+                            List<WorkloadSpec.Mount> mounts,
+                            Optional<HostVolumes> host,
+                            Runnable converting) {
                         return List.of();
                     }
 

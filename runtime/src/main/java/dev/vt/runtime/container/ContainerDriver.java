@@ -4,7 +4,7 @@ import dev.vt.kernel.Json;
 import dev.vt.runtime.BaseSnapshot;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.DriverFacts;
-import dev.vt.runtime.KernelBundle;
+import dev.vt.runtime.HostVolumes;
 import dev.vt.runtime.SavedVm;
 import dev.vt.runtime.UnixChannel;
 import dev.vt.runtime.VmDriver;
@@ -26,7 +26,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,30 +40,22 @@ import org.slf4j.LoggerFactory;
  * package description shows the lifecycle.
  */
 public final class ContainerDriver implements VmDriver {
-    /** Root image and scratch. */
-    static final int MAX_DISKS = 2;
-
     private static final Logger log = LoggerFactory.getLogger(ContainerDriver.class);
-    private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(10);
+    /** Includes replaying the journals of volumes and growing them. */
+    private static final Duration CREATE_TIMEOUT = Duration.ofMinutes(2);
+
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(2);
     private static final int CONSOLE_BYTES = 256 << 10;
-    private static final int LOCKED = 75;
 
     private final ContainerConfig config;
     private final Cgroups cgroups;
     private final List<OciRuntime> runtimes;
     private final ContainerSelfTest selfTest;
     private final Map<String, ContainerVm> vms = new ConcurrentHashMap<>();
-    private final Map<Path, Programs> programs = new ConcurrentHashMap<>();
+    private final Map<Path, ContainerPrograms> programs = new ConcurrentHashMap<>();
     private final UidRange uids;
     private final VmFiles files;
-
-    /** The programs of a kernel bundle that containers need: the init, and the launcher that sets up the root. */
-    private record Programs(Path init, Path launcher) {
-        static Programs of(Path bundle) {
-            return new Programs(KernelBundle.file(bundle, "vt-init"), KernelBundle.file(bundle, "vt-container"));
-        }
-    }
+    private final ContainerVolumes volumes;
 
     public ContainerDriver(ContainerConfig config) {
         this.config = config;
@@ -80,6 +71,12 @@ public final class ContainerDriver implements VmDriver {
         } catch (IOException e) {
             throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be created", e);
         }
+        this.volumes = new ContainerVolumes(
+                files,
+                () -> programs(config.bundle()),
+                id -> Optional.ofNullable(vms.get(id))
+                        .filter(vm -> vm.phase() != Phase.STOPPED)
+                        .map(ContainerVm::spec));
     }
 
     @Override
@@ -94,6 +91,15 @@ public final class ContainerDriver implements VmDriver {
 
     List<OciRuntime> runtimes() {
         return runtimes;
+    }
+
+    ContainerPrograms programs(Path bundle) {
+        return programs.computeIfAbsent(bundle, ContainerPrograms::of);
+    }
+
+    @Override
+    public Optional<HostVolumes> hostVolumes() {
+        return Optional.of(volumes);
     }
 
     @Override
@@ -121,9 +127,7 @@ public final class ContainerDriver implements VmDriver {
             throw new VmDriverException(
                     Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
-        if (spec.disks().size() > MAX_DISKS || spec.nics().size() > 1) {
-            throw new VmDriverException(Kind.UNSUPPORTED, "device", "containers do not support volumes", null);
-        }
+        LaunchCommand.requireSupported(spec);
         try {
             launch(spec, runtime);
         } catch (IOException | HostException e) {
@@ -139,7 +143,16 @@ public final class ContainerDriver implements VmDriver {
     }
 
     private void launch(VmSpec spec, OciRuntime runtime) throws IOException, InterruptedException {
-        Programs of = programs.computeIfAbsent(spec.kernel(), Programs::of);
+        ContainerPrograms of = programs(spec.kernel());
+        boolean hasVolumes = !ContainerVolumes.of(spec).isEmpty();
+        if (hasVolumes && !of.supportsVolumes()) {
+            // A container uses no kernel, so the programs of the node's own bundle serve as well.
+            of = programs(config.bundle());
+            if (!of.supportsVolumes()) {
+                throw new VmDriverException(
+                        Kind.UNSUPPORTED, "device", "the kernel bundle is too old for volumes in containers", null);
+            }
+        }
         int firstUid = uids.take(spec.id())
                 .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "api", "no free uid range", null));
         SavedVm saved = new SavedVm(spec, firstUid);
@@ -151,7 +164,7 @@ public final class ContainerDriver implements VmDriver {
         String cgroup = "/" + config.cgroupParent() + "/" + spec.id();
         Files.write(run.resolve("config.json"), Json.bytes(OciBundle.config(spec, saved.uid(), cgroup, host)));
 
-        Process launcher = new ProcessBuilder(command(spec, saved.uid(), of, runtime))
+        Process launcher = new ProcessBuilder(LaunchCommand.of(spec, run, saved.uid(), of, runtime))
                 .redirectErrorStream(true)
                 .redirectOutput(run.resolve("console").toFile())
                 .start();
@@ -163,39 +176,20 @@ public final class ContainerDriver implements VmDriver {
         } finally {
             launcher.destroyForcibly();
         }
-        if (launcher.exitValue() == LOCKED) {
+        Optional<String> refused = LaunchCommand.diskFailure(launcher.exitValue());
+        if (refused.isPresent()) {
+            String output = files.output(spec.id(), "console");
             remove(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "disk_busy", "the scratch disk is in use by another VM", null);
+            throw new VmDriverException(Kind.TRANSIENT, refused.get(), "a disk was not mounted: " + output, null);
+        }
+        if (hasVolumes && launcher.exitValue() == 0 && Files.size(run.resolve("console")) > 0) {
+            log.warn("container created with warnings vm={} output={}", spec.id(), files.output(spec.id(), "console"));
         }
         if (launcher.exitValue() != 0) {
             throw new IOException("vt-container exited with status " + launcher.exitValue());
         }
         cgroups.shareDisks(spec.id(), spec.cpuWeight());
         vms.put(spec.id(), new ContainerVm(saved, files.process(spec.id()), Phase.CREATED));
-    }
-
-    private List<String> command(VmSpec spec, int firstUid, Programs of, OciRuntime runtime) {
-        List<String> argv = new ArrayList<>(List.of(
-                of.launcher().toString(),
-                "--dir",
-                files.run(spec.id()).toString(),
-                "--first-uid",
-                Integer.toString(firstUid),
-                "--init",
-                of.init().toString(),
-                // crun takes a host with both versions of control groups for one that has the second alone.
-                "--hide",
-                "/sys/fs/cgroup/unified"));
-        if (!spec.disks().isEmpty()) {
-            argv.addAll(List.of("--root", spec.disks().getFirst().path().toString()));
-        }
-        if (spec.disks().size() > 1) {
-            argv.addAll(List.of("--scratch", spec.disks().get(1).path().toString()));
-        }
-        spec.nics().forEach(nic -> argv.addAll(List.of("--nic", nic.tap())));
-        argv.add("--");
-        argv.addAll(runtime.createCommand(spec.id()));
-        return argv;
     }
 
     @Override
@@ -242,13 +236,17 @@ public final class ContainerDriver implements VmDriver {
         }
         boolean frozen = vm.phase() == Phase.PAUSED;
         vm.kill();
+        volumes.thawAll(vm.spec());
         if (frozen) {
             thaw(vmId);
         }
         try {
-            if (!vm.awaitExit(KILL_TIMEOUT)) {
+            // The last process unmounts the volumes as it exits.
+            if (!vm.awaitExit(
+                    ContainerVolumes.of(vm.spec()).isEmpty() ? KILL_TIMEOUT : ContainerVolumes.FLUSH_TIMEOUT)) {
                 throw new VmDriverException(Kind.TRANSIENT, "api", "the container did not exit", null);
             }
+            volumes.awaitUnmounted(vm.spec());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -278,6 +276,7 @@ public final class ContainerDriver implements VmDriver {
     public void resume(String vmId) {
         ContainerVm vm = requirePhase(vmId, Phase.PAUSED, Phase.RUNNING);
         if (vm.phase() == Phase.PAUSED) {
+            volumes.thawAll(vm.spec());
             command(vm, "resume", () -> runtimeOf(vmId).resume(vmId), Phase.RUNNING);
         }
     }
@@ -348,6 +347,7 @@ public final class ContainerDriver implements VmDriver {
         Optional<ProcessIdentity> process = files.process(id).filter(ProcessIdentity::isAlive);
         ContainerVm vm = new ContainerVm(saved, process, process.isPresent() ? savedPhase(id) : Phase.STOPPED);
         vms.put(id, vm);
+        volumes.thawAll(saved.spec()); // in case the process that froze one was killed with the previous agent
         log.info("container adopted vm={} boot={} phase={}", id, saved.spec().bootId(), vm.phase());
         if (process.isPresent() && vm.phase() == Phase.ABSENT) {
             log.warn("container is unknown to its runtime, killing it vm={}", id);

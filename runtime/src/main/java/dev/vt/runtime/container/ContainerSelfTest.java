@@ -63,6 +63,8 @@ final class ContainerSelfTest {
 
     DriverFacts facts() {
         Result measured = result();
+        boolean supportsVolumes = measured.runtime().isPresent()
+                && driver.programs(config.bundle()).supportsVolumes();
         return new DriverFacts(
                 "container",
                 measured.version(),
@@ -71,7 +73,7 @@ final class ContainerSelfTest {
                 null,
                 measured.unusableReason().isEmpty() ? null : measured.unusableReason(),
                 List.of("pause", "console", "stats"),
-                ContainerDriver.MAX_DISKS,
+                LaunchCommand.OWN_DISKS + (supportsVolumes ? LaunchCommand.MAX_VOLUMES : 0),
                 OciBundle.OVERHEAD_BYTES);
     }
 

@@ -134,10 +134,18 @@ final class OciBundle {
         mount(mounts, "/sys/fs/cgroup", "cgroup", "nosuid", "nodev", "noexec", "ro");
         mount(mounts, "/run/vt", "tmpfs", "nosuid", "nodev", "mode=0700", "size=2m");
         mount(mounts, "/run/secrets", "tmpfs", "nosuid", "nodev", "noexec", "mode=0755", "size=2m");
+        bindReadOnly(mounts, INIT, "init");
+        if (!ContainerVolumes.of(spec).isEmpty()) {
+            // The launcher has mounted the volumes already. Init fills a new one with the files that it covers.
+            bindReadOnly(mounts, "/run/vt/image", "image");
+        }
+    }
+
+    private static void bindReadOnly(ArrayNode mounts, String destination, String source) {
         mounts.addObject()
-                .put("destination", INIT)
+                .put("destination", destination)
                 .put("type", "bind")
-                .put("source", "init")
+                .put("source", source)
                 .putArray("options")
                 .add("bind")
                 .add("ro")

@@ -65,7 +65,9 @@ final class HostileContainerTest {
                 1,
                 MEMORY,
                 100,
-                List.of(new Disk(image, true, "root", false), new Disk(scratch, false, "scratch", true)),
+                List.of(
+                        new Disk(image, true, "root", false),
+                        new Disk(scratch, VmSpec.Format.RAW, false, "scratch", true, SCRATCH)),
                 List.of(),
                 Map.of()));
         driver.start(ID);

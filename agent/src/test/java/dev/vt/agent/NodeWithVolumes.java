@@ -1,5 +1,7 @@
 package dev.vt.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.vt.agent.testing.AgentProcess;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.FakeServer;
@@ -9,13 +11,16 @@ import dev.vt.agent.testing.Workloads;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.PlannedVolume.Desired;
+import dev.vt.api.node.VolumeJob;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.api.proto.JobStatus;
 import dev.vt.api.proto.OpenExec;
 import dev.vt.api.proto.ToNode;
 import dev.vt.runtime.host.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,10 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Base class for tests of an agent process with real microVMs and a fake server. Needs root, QEMU and a kernel bundle.
+ * Base class for tests of an agent process with real guests and a fake server. Needs root, a kernel bundle, and QEMU or an OCI runtime.
  */
 @Tag("roles")
-abstract class QemuNodeWithVolumes {
+abstract class NodeWithVolumes {
     static final Duration BOOT = Duration.ofMinutes(2);
     static final long GIB = 1L << 30;
     private static final long PID = ProcessHandle.current().pid();
@@ -53,14 +58,28 @@ abstract class QemuNodeWithVolumes {
     @BeforeEach
     void start() throws Exception {
         runDir = Files.createTempDirectory(Path.of("/dev/shm"), "vvn-agent");
+        Files.setPosixFilePermissions(runDir, PosixFilePermissions.fromString("rwx--x--x")); // as vt agent run does
         server = new FakeServer();
         images = new TestImages(directory);
         server.pullToken = TestImages.TOKEN;
         Path data = Files.createDirectories(directory.resolve("data"));
-        agent = new AgentProcess(data, runDir, server.address(), KernelBundles.find(), NODE);
+        agent = new AgentProcess(data, runDir, server.address(), KernelBundles.find(), NODE, driver());
         agent.start();
         // The first agent runs the drivers' self-tests before it connects.
         Await.until("the agent is there", BOOT, () -> !server.hellos.isEmpty());
+    }
+
+    /** Returns the driver that the node offers at first. */
+    String driver() {
+        return "qemu";
+    }
+
+    /** Restarts the agent with another driver. */
+    void switchTo(String driver) throws IOException {
+        agent.close();
+        agent = new AgentProcess(
+                directory.resolve("data"), runDir, server.address(), KernelBundles.find(), NODE, driver);
+        restartAgent();
     }
 
     @AfterEach
@@ -91,6 +110,21 @@ abstract class QemuNodeWithVolumes {
 
     void plan(List<PlannedVolume> volumes, Assignment... instances) {
         server.send(Workloads.plan(NODE, ++cursor, true, volumes, List.of(), instances));
+    }
+
+    /** Runs a job to its end, and requires that it succeeds. */
+    JobStatus job(List<PlannedVolume> volumes, VolumeJob job, Assignment... instances) {
+        server.send(Workloads.plan(NODE, ++cursor, true, volumes, List.of(job), instances));
+        JobStatus ended = server.awaitJob(job.jobId(), BOOT);
+        assertThat(ended.getReasonCode() + ended.getStatus()).isEqualTo("succeeded");
+        return ended;
+    }
+
+    /** Removes an instance from the plan, and waits until its volume is free. */
+    void stop(Workloads instance, PlannedVolume volume) {
+        plan(List.of(volume));
+        server.awaitStatus(instance.id(), "stopped", BOOT);
+        server.awaitVolume(volume.volumeId(), "available", BOOT);
     }
 
     Path device(String volumeId) {

@@ -1,0 +1,13 @@
+// vt-container convert SOURCE TARGET: copies the files of an untrusted ext4 into a new, empty one. The kernel never parses SOURCE.
+//
+//   SOURCE ─pread─► reader ─pipe (tree.h)─► writer ─system calls─► TARGET, mounted for the writer only
+//
+// The reader is an unprivileged process with two descriptors, and can make no system call that opens another. The writer has TARGET as its
+// root directory, and only the capabilities to create files for other users.
+#ifndef VT_CONVERT_H
+#define VT_CONVERT_H
+
+// Returns 0 once all files are on TARGET's disk, or an exit status of host.h. SOURCE is never changed.
+int convert(const char *source, const char *target);
+
+#endif
