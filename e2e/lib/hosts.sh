@@ -1,5 +1,5 @@
 # Hosts as network namespaces on one bridge, IPv6 only, none of it in the machine's own network. Wants $hosts_prefix, $hosts_count.
-# Host N is fd99::N, and with hosts_ipv4=yes also 192.0.2.N. Sourced; needs root.
+# Host N is fd99::N, and with hosts_ipv4=yes also 192.0.2.N; hosts_ipv6=no leaves only that. Sourced; needs root.
 
 host() { echo "$hosts_prefix-h$1"; }
 on() { # on N COMMAND...
@@ -30,7 +30,7 @@ host_up() {
   ip -n "$switch" link set "p$n" master br0 up
   on "$n" sysctl -qw net.ipv6.conf.eth0.accept_dad=0
   on "$n" ip link set lo up
-  on "$n" ip -6 addr add "fd99::$n/64" dev eth0 nodad
+  [ "${hosts_ipv6:-yes}" = no ] || on "$n" ip -6 addr add "fd99::$n/64" dev eth0 nodad
   [ "${hosts_ipv4:-no}" = no ] || on "$n" ip addr add "192.0.2.$n/24" dev eth0
   on "$n" ip link set eth0 up
 }

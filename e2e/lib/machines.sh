@@ -5,6 +5,8 @@
 machine_suite=bookworm
 machine_packages=()
 machine_boot_arguments=()
+# Controllers of cgroup v1 in which a machine gets its own cgroup.
+machine_controllers=()
 
 # Prints the directory of a Debian root without a JDK. The machines cannot reach a mirror, so it has the package's dependencies.
 machine_image() {
@@ -27,25 +29,31 @@ machine_image() {
 # machine_cgroups N: the machine's own cgroups. Two systemd instances in one cgroup would stop each other's services.
 machine_cgroups() {
   local hierarchy
-  for hierarchy in /sys/fs/cgroup /sys/fs/cgroup/unified /sys/fs/cgroup/systemd; do
-    [ ! -e $hierarchy/cgroup.procs ] || echo "$hierarchy/$(host "$1")"
+  for hierarchy in /sys/fs/cgroup /sys/fs/cgroup/unified /sys/fs/cgroup/systemd "${machine_controllers[@]/#//sys/fs/cgroup/}"; do
+    [ ! -e "$hierarchy/cgroup.procs" ] || echo "$hierarchy/$(host "$1")"
   done
 }
 
-# machine_create N NAME: a copy-on-write root with the user ops, who may use sudo.
-machine_create() {
+# machine_root_create N: a copy-on-write root with the user ops, who may use sudo.
+machine_root_create() {
   local dir=$home/machine-$1 image
   image=$(machine_image)
   mkdir -p "$dir"/{upper,work,root}
   mount -t overlay overlay -o "lowerdir=$image,upperdir=$dir/upper,workdir=$dir/work" "$dir/root"
-  echo "$2" > "$dir/root/etc/hostname"
-  printf '127.0.0.1 localhost %s\n::1 localhost\n' "$2" > "$dir/root/etc/hosts"
-  cp --remove-destination "/etc/netns/$(host "$1")/resolv.conf" "$dir/root/etc/resolv.conf"
   # The machines reach no mirror, and do not need the distribution's own database.
   rm -f "$dir"/root/etc/apt/apt.conf.d/*proxy* "$dir/root/etc/systemd/system/multi-user.target.wants/postgresql.service"
   : > "$dir/root/etc/apt/sources.list"
   chroot "$dir/root" useradd --create-home --shell /bin/bash ops
   echo 'ops ALL=(ALL) NOPASSWD: ALL' > "$dir/root/etc/sudoers.d/ops"
+}
+
+# machine_create N NAME
+machine_create() {
+  local dir=$home/machine-$1
+  machine_root_create "$1"
+  echo "$2" > "$dir/root/etc/hostname"
+  printf '127.0.0.1 localhost %s\n::1 localhost\n' "$2" > "$dir/root/etc/hosts"
+  cp --remove-destination "/etc/netns/$(host "$1")/resolv.conf" "$dir/root/etc/resolv.conf"
 }
 
 machine_root() { echo "$home/machine-$1/root"; }
@@ -74,7 +82,13 @@ machine_boot() {
 as_root_on() {
   local init
   init=$(pgrep -P "$(cat "$home/machine-$1/pid")" -x systemd) || return 1
-  nsenter --target "$init" --all env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root "${@:2}"
+  (
+    # nsenter joins the cgroup namespace, but not its cgroups.
+    for controller in "${machine_controllers[@]}"; do
+      [ ! -d "/sys/fs/cgroup/$controller/$(host "$1")" ] || echo $BASHPID > "/sys/fs/cgroup/$controller/$(host "$1")/cgroup.procs"
+    done
+    exec nsenter --target "$init" --all env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root "${@:2}"
+  )
 }
 
 # as_user_on N SHELL_COMMAND: in a login shell of ops.

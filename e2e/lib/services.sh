@@ -4,6 +4,9 @@
 
 registry_password='correct horse battery staple'
 
+services_address() { if [ "${hosts_ipv6:-yes}" = no ]; then echo "192.0.2.$services_host"; else echo "fd99::$services_host"; fi; }
+name_server() { services_address | sed 's/.*:.*/[&]/; s/$/:53/'; }
+
 # start_service NAME COMMAND...
 start_service() {
   ip netns exec "$(host "$services_host")" "${@:2}" >>"$home/$1.log" 2>&1 &
@@ -18,7 +21,7 @@ services_certificate() {
   mkdir "$dir"
   openssl req -x509 "${key[@]}" -subj '/CN=Test CA' -keyout "$dir/ca.key" -out "$dir/ca.pem" 2>/dev/null
   openssl req -x509 "${key[@]}" -subj /CN=services -keyout "$dir/key.pem" -out "$dir/cert.pem" -CA "$dir/ca.pem" -CAkey "$dir/ca.key" \
-    -addext basicConstraints=CA:FALSE -addext "subjectAltName=IP:fd99::$services_host,DNS:registry.example.test,DNS:acme.example.test" 2>/dev/null
+    -addext basicConstraints=CA:FALSE -addext "subjectAltName=IP:fd99::$services_host,DNS:registry.example.test,DNS:acme.example.test,DNS:s3.example.test" 2>/dev/null
 }
 
 service_answers() { on 1 curl -s -g --max-time 5 --cacert "$home/services/ca.pem" "https://[fd99::$services_host]:$1" -o /dev/null; }
@@ -37,15 +40,16 @@ start_private_registry() {
 
 # Makes the name server below the resolver of every host. It has no records until dns_record adds them.
 start_dns() {
-  local n
+  local n type=aaaa
   for n in $(seq "$hosts_count"); do
     mkdir -p "/etc/netns/$(host "$n")"
-    echo "nameserver fd99::$services_host" >"/etc/netns/$(host "$n")/resolv.conf"
+    echo "nameserver $(services_address)" >"/etc/netns/$(host "$n")/resolv.conf"
   done
-  start_service dns pebble-challtestsrv -dns01 "[fd99::$services_host]:53" -management '[::1]:8055' -defaultIPv4 '' -defaultIPv6 '' \
+  start_service dns pebble-challtestsrv -dns01 "$(name_server)" -management '[::1]:8055' -defaultIPv4 '' -defaultIPv6 '' \
     -http01 '' -https01 '' -tlsalpn01 ''
-  expect_within 30 dns_record aaaa registry.example.test "fd99::$services_host"
-  dns_record aaaa acme.example.test "fd99::$services_host"
+  [ "${hosts_ipv6:-yes}" = yes ] || type=a
+  expect_within 30 dns_record $type registry.example.test "$(services_address)"
+  dns_record $type acme.example.test "$(services_address)"
 }
 
 # dns_record a|aaaa NAME ADDRESS
@@ -59,6 +63,6 @@ start_pebble() {
   services_certificate
   jq -n --arg dir "$dir" '{pebble: {listenAddress: ":14000", managementListenAddress: ":15000", httpPort: 80, tlsPort: 443,
     certificate: "\($dir)/cert.pem", privateKey: "\($dir)/key.pem"}}' >"$dir/pebble.json"
-  start_service pebble env PEBBLE_VA_NOSLEEP=1 PEBBLE_AUTHZREUSE=0 pebble -config "$dir/pebble.json" -dnsserver "[fd99::$services_host]:53"
+  start_service pebble env PEBBLE_VA_NOSLEEP=1 PEBBLE_AUTHZREUSE=0 pebble -config "$dir/pebble.json" -dnsserver "$(name_server)"
   expect_within 30 on 1 curl -sf --max-time 5 --cacert "$dir/ca.pem" https://acme.example.test:15000/roots/0 -o "$dir/pebble-root.pem"
 }

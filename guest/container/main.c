@@ -215,7 +215,10 @@ int main(int argc, char **argv) {
         die("mount namespace");
     }
     for (size_t h = 0; h < hidden_count; h++) {
-        umount2(hidden[h], MNT_DETACH);  // not there is as good
+        // crun creates its cgroup below the former mount point, whose file system systemd has made read-only.
+        if (umount2(hidden[h], MNT_DETACH) == 0 && mount("tmpfs", hidden[h], "tmpfs", MS_NOSUID | MS_NODEV | MS_NOEXEC, "size=1m") < 0) {
+            die("%s", hidden[h]);
+        }
     }
     show_init(init);
     make_root(image, scratch, first_uid);
