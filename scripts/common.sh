@@ -21,6 +21,7 @@ need_packages() {
       run) wanted+=(qemu-system-x86 qemu-utils seabios ovmf crun squashfs-tools-ng e2fsprogs iproute2 curl openssl util-linux nftables wireguard-go tayga restic bubblewrap postgresql) ;;
       jdk) wanted+=(openjdk-25-jdk-headless) ;;
       install) wanted+=(mmdebstrap systemd-container nix-bin procps) ;;
+      rented) wanted+=(debian-archive-keyring openssh-client) ;;
       console) wanted+=(nodejs npm) ;;
       browser) wanted+=(chromium libnss3-tools) ;;
       grpc) wanted+=(python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev) ;;

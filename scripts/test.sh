@@ -12,6 +12,7 @@
 #   stock    PostgreSQL and a Python app from two registries get an HTTPS address, on five hosts in production mode; not in all, because it takes minutes
 #   sites    [STEP...] WordPress operations on a site host with systemd, from provisioning to promotion; not in all, because it takes minutes
 #   install  the packages on fresh machines with systemd, by the commands of the manual; an upgrade under load, a reboot and a removal; not in all
+#   rented   [STEP...] the package on Debian 13 with IPv4 only: an app and a VM on two emulated hosts with real KVM, then the app in containers; not in all
 #   upgrade  an installation of the released version is upgraded role by role, in direct and in Raft mode; not in all, because it builds that version
 #   network  three nodes and two edges as hosts of their own; not in all, because it takes minutes
 #   images   nginx, Redis, a JVM and PostgreSQL from Debian's packages, and a database that is backed up and restored on another node under load;
@@ -39,8 +40,8 @@ case "${1:-all}" in
     PYTHONPATH=$root/sites/host exec python3 -B "$root/sites/tests/rewrite_cases.py" "$2"
     ;;
   all) stages=(fast e2e console sites_short servers failover_short lint_result) ;;
-  lint | fast | slow | e2e | console | sites_short | servers | failover_short | failover | stock | install | sites | upgrade | network | images | cluster | recovery | monitoring | raft | kvm | s3 | roles | matrices | soak | faults) stages=("$1") ;;
-  *) die "./dev test takes all, lint, fast, slow, e2e, console, sites_short, servers, failover_short, failover, stock, install, sites, upgrade, network, images, cluster, recovery, monitoring, raft, kvm, s3, roles, matrices, soak or faults, not '$1'" ;;
+  lint | fast | slow | e2e | console | sites_short | servers | failover_short | failover | stock | install | rented | sites | upgrade | network | images | cluster | recovery | monitoring | raft | kvm | s3 | roles | matrices | soak | faults) stages=("$1") ;;
+  *) die "./dev test takes all, lint, fast, slow, e2e, console, sites_short, servers, failover_short, failover, stock, install, rented, sites, upgrade, network, images, cluster, recovery, monitoring, raft, kvm, s3, roles, matrices, soak or faults, not '$1'" ;;
 esac
 if [ "$(id -u)" != 0 ] && [ "${stages[*]}" != fast ] && [ "${stages[*]}" != lint ]; then
   say "some tests make VMs and network devices: going on with sudo"
@@ -138,6 +139,15 @@ stage_install() {
   e2e/install.sh
 }
 
+stage_rented() {
+  need_packages install rented
+  command -v npm >/dev/null || need_packages console
+  use_seaweedfs
+  # Named steps continue on the machines of an earlier run, which have the package.
+  [ $# -gt 0 ] || scripts/package.sh
+  e2e/rented.sh "$@"
+}
+
 stage_upgrade() {
   build_all
   e2e/upgrade.sh direct
@@ -173,13 +183,17 @@ stage_recovery() {
   e2e/recovery.sh
 }
 
-# Backups in an S3 store: SeaweedFS from the PATH, or else from conda-forge.
-stage_s3() {
+# Sets $weed to SeaweedFS, an S3 store: from the PATH, or else from conda-forge.
+use_seaweedfs() {
   local own=$PWD/guest/build/seaweedfs
   weed=$(command -v weed) || weed=$own/bin/weed
   [ -x "$weed" ] || micromamba create -y -q -p "$own" --override-channels -c conda-forge seaweedfs >&2 ||
     die "this stage needs SeaweedFS: put weed on the PATH, or micromamba, which installs it"
   export weed
+}
+
+stage_s3() {
+  use_seaweedfs
   e2e/run.sh up secrets volume s3
 }
 

@@ -8,7 +8,7 @@ visit() {
   expect_exit 0 fetch "https://notes.$domain$1" "${@:2}"
   say "   $1 ${*:2}: $(paste -sd'|' "$work/out")"
 }
-await_app() { expect_within 300 prints '^ok$' fetch "https://notes.$domain/"; }
+await_app() { expect_slowly 300 prints '^ok$' fetch "https://notes.$domain/"; }
 add_note() { visit /notes -d "$1" && expect_text "$work/out" '^stored$'; }
 # expect_notes NOTE...: exactly these.
 expect_notes() {
@@ -76,21 +76,23 @@ step_private_range() {
   visit /call/private
   expect_text "$work/out" '^failed: '
   operator "vt config set 'network.allowed_private_ranges=[\"${private_api%.*}.0/24\"]' --yes"
-  expect_within 180 prints "at $private_api called from" fetch "https://notes.$domain/call/private"
+  expect_slowly 180 prints "at $private_api called from" fetch "https://notes.$domain/call/private"
   visit /call/private
 }
 
 # starts NODE COUNTER
 starts() { query "nodes describe $1 --events 0" ".item.observed.starts.$2"; }
+has_snapshot() { prints 'template created' on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"'; }
 counted() { [ "$(starts "$1" "$2")" -gt "$3" ]; }
 
 step_snapshot() {
   local node before
   node=$(node_of web)
-  expect_within 900 counted "$node" snapshots 0
+  # The node creates the snapshot in the background, after the first cold boot.
+  expect_slowly 900 has_snapshot "$node"
   before=$(starts "$node" restored)
   operator 'cd notes && vt restart --process web --yes --wait --wait-timeout 20m'
-  expect_within 120 counted "$node" restored "$before"
+  expect_slowly 120 counted "$node" restored "$before"
   operator "vt nodes describe $node --events 0"
   expect_text "$work/out" 'accelerator.*kvm'
   await_app

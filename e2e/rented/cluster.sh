@@ -42,7 +42,7 @@ step_store() {
 join() (
   work=$work/$1
   mkdir "$work"
-  expect_within 600 kvm_host_is_up "$1"
+  expect_slowly 600 kvm_host_is_up "$1"
   # shellcheck disable=SC2016 # the host's shell expands it
   transcript 0 "kvm-$1" on_kvm_host "$1" '. /etc/os-release; echo $PRETTY_NAME; stat -fc %T /sys/fs/cgroup; ip -br address show scope global'
   expect_text "$work/out" 'Debian GNU/Linux 13'
@@ -64,7 +64,7 @@ step_join() {
   for pid in "${joins[@]}"; do wait "$pid" || failed=yes; done
   cat "$home"/join-*.log >&2
   [ $failed = no ] || fail "a host did not join"
-  expect_within 300 holds 'nodes list' '[.items[] | select(.health == "online")] | length == 3'
+  expect_slowly 300 holds 'nodes list' '[.items[] | select(.health == "online")] | length == 3'
   # The first machine continues to run the server and the edge.
   operator 'vt nodes drain first --yes --wait'
   operator 'vt nodes list'

@@ -2,7 +2,7 @@
 # The machines, and the world around them. The services host is their gateway, and has no route to anywhere else.
 
 machine_suite=trixie
-machine_packages+=(crun restic)
+machine_packages+=(restic)
 machine_controllers=(blkio cpu cpuacct devices freezer memory pids)
 # Container runtimes create a keyring. Debian 13's systemd needs the variable on a build machine with cgroup v1.
 machine_boot_arguments=(--system-call-filter=@keyring SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1)
@@ -12,6 +12,15 @@ public_api=203.0.113.10
 private_api=192.168.50.10
 store_url=https://s3.example.test:8333/vt-backups
 store_key=secret-of-the-store
+
+# expect_slowly SECONDS COMMAND...: like expect_within, for a check that takes CPU time from the emulated hosts.
+expect_slowly() {
+  local limit=$((SECONDS + $1))
+  until "${@:2}"; do
+    [ $SECONDS -lt $limit ] || fail "'${*:2}' was not true within $1 s"
+    sleep 5
+  done
+}
 
 start_mock_api() {
   local address
