@@ -38,10 +38,10 @@ step_store() {
   operator "vt config set 'backup.stores=[\"cold=s3:$store_url/prod $env\"]' --yes"
 }
 
-# join N COMMAND: in a subshell with its own $work, so that the hosts can join concurrently.
-join() (
-  work=$work/$1
-  mkdir "$work"
+# join N COMMAND: with its own $work, so that the hosts can join concurrently.
+join() {
+  local work
+  work=$(mktemp -d -p "$home")
   expect_slowly 600 kvm_host_is_up "$1"
   # shellcheck disable=SC2016 # the host's shell expands it
   transcript 0 "kvm-$1" on_kvm_host "$1" '. /etc/os-release; echo $PRETTY_NAME; stat -fc %T /sys/fs/cgroup; ip -br address show scope global'
@@ -50,7 +50,7 @@ join() (
   expect_text "$work/out" "^eth0 +UP +192\.0\.2\.$1/24 *\$"
   transcript 0 "kvm-$1" on_kvm_host "$1" "$2"
   expect_text "$work/out" 'qemu with KVM'
-)
+}
 
 step_join() {
   local n pid joins=()
