@@ -21,6 +21,10 @@ paths:
               required: [document]
               properties:
                 document: { $ref: "#/components/schemas/ConfigDocument" }
+                set_keys:
+                  type: array
+                  items: { type: string }
+                  description: Keys of the document that count as set even if their value does not change. A key whose value changes is always set, and an omitted key is not.
                 comment: { type: [string, "null"], maxLength: 500 }
       responses:
         "200": { $ref: "#/components/responses/ConfigChanged" }
@@ -119,6 +123,8 @@ paths:
                   from: { type: integer }
                   to: { type: integer }
                   changes: { type: array, items: { $ref: "#/components/schemas/ConfigChange" } }
+                  set_keys: { type: array, items: { type: string }, description: Keys that are set only in the revision 'to'. }
+                  unset_keys: { type: array, items: { type: string }, description: Keys that are set only in the revision 'from'. }
   /v1/cluster/config/status:
     get:
       operationId: config.status
@@ -190,6 +196,7 @@ components:
         author_type: { type: string }
         author_id: { type: string }
         document: { $ref: "#/components/schemas/ConfigDocument" }
+        set_keys: { type: array, items: { type: string }, description: The keys that an operator set. All others follow the defaults of the release. Servers of earlier releases omit it. }
         advice: { type: array, items: { $ref: "#/components/schemas/ConfigAdvice" } }
     ConfigRevision:
       type: object
@@ -203,4 +210,5 @@ components:
         created_at: { $ref: "#/components/schemas/Time" }
         event_id: { type: integer }
         changed_keys: { type: array, items: { type: string } }
+        set_keys: { type: array, items: { type: string }, description: The keys that an operator had set. Absent in lists. }
         document: { $ref: "#/components/schemas/ConfigDocument" }

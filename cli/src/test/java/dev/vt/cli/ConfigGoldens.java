@@ -5,6 +5,7 @@ import static dev.vt.cli.Fixtures.page;
 import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Golden cases for the cluster configuration. */
 final class ConfigGoldens extends GoldenCases {
@@ -68,6 +69,22 @@ final class ConfigGoldens extends GoldenCases {
                 "config set raft.desired_voters=5 scheduler.strategy=binpack logs.forwarders=[\"a=file\"]",
                 api -> api.on("GET " + path, config)
                         .on("PUT " + path, mutation("config.set", "applied", config, NONE, "config=" + id)));
+        String tracked = config.replace("5}},", "5,\"heartbeat_ms\":400}},\"set_keys\":[\"raft.desired_voters\"],");
+        String unset = tracked.replace("[\"raft.desired_voters\"]", "[]");
+        Function<String, Consumer<StubApi>> becomes = after -> api -> api.on("GET " + path, tracked)
+                .on("PUT " + path, mutation("config.set", "applied", after, NONE, "config=" + id));
+        both("config-get-set", "config get --set", api -> api.on("GET " + path, tracked));
+        text("config-get-set-old-server", "config get --set", api -> api.on("GET " + path, config));
+        text("config-set-default-value", "config set raft.heartbeat_ms=400", becomes.apply(tracked));
+        both("config-unset", "config unset raft.desired_voters", becomes.apply(unset));
+        text("config-unset-during-upgrade", "config unset raft.desired_voters", becomes.apply(tracked));
+        text("config-unset-unknown", "config unset raft.voters", api -> api.on("GET " + path, tracked));
+        text(
+                "config-diff-unset",
+                "config diff",
+                api -> api.on(
+                        "GET " + path + "/diff",
+                        "{\"from\":1,\"to\":2,\"changes\":[],\"set_keys\":[],\"unset_keys\":[\"raft.heartbeat_ms\"]}"));
         both("config-set-no-key", "config set desired_voters=5", api -> api.on("GET " + path, config));
         both("config-set-without-revision", "config set --file -");
         both("config-set-malformed", "config set --file vt.toml --if-revision 6");

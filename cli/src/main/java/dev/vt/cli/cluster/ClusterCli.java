@@ -63,11 +63,14 @@ public final class ClusterCli implements CommandProvider {
     }
 
     private static void addConfigCommands(CommandSet config) {
-        config.add("get", ConfigCommands.Get::new);
+        config.add("get", ConfigCommands.Get::new)
+                .example("Show what differs from a new cluster", "vt config get --set");
         config.add("set", ConfigCommands.Set::new)
                 .example("Change one key", "vt config set detection.suspect_after_seconds=20")
                 .example("Set a list", "vt config set 'logs.forwarders=[\"otel=https://otel.example.com/v1/logs\"]'")
                 .example("Replace the whole configuration", "vt config set --file config.json --if-revision 7");
+        config.add("unset", ConfigCommands.Unset::new)
+                .example("Return a key to its default", "vt config unset detection.offline_after_seconds");
         config.add("validate", ConfigCommands.Validate::new);
         config.add("versions", ConfigCommands.Versions::new);
         config.add("diff", ConfigCommands.Diff::new);

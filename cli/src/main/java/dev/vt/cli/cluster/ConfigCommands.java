@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,15 +36,100 @@ final class ConfigCommands {
 
     @Command(name = "get", description = "Print the active configuration, including defaults")
     static final class Get extends VtCommand {
+        @Option(
+                names = "--set",
+                description = "Print only the keys that were set; all others follow the release's defaults")
+        private boolean onlySet;
+
         @Override
         protected int run(Session session) {
             Doc config = session.api().get(CONFIG, "reading the configuration");
+            if (onlySet) {
+                config = withOnlySetKeys(config);
+            }
             if (session.globals().isJson()) {
                 session.print("vt.config/v1", "item", config);
             } else {
                 session.err().println("revision " + config.str("resource_version"));
                 session.out().print(JsonWriter.document(config.get("document")));
             }
+            return 0;
+        }
+    }
+
+    private static Doc withOnlySetKeys(Doc config) {
+        if (!tracksSetKeys(config)) {
+            throw new CliException(CliError.usage(
+                    "invalid_argument",
+                    "--set needs a newer server",
+                    "to compare with the defaults: vt config diff 0"));
+        }
+        Map<String, Object> out = new LinkedHashMap<>(config.members());
+        out.put("document", filtered(config.get("document"), texts(config, "set_keys")::contains));
+        return new Doc(out);
+    }
+
+    /** Servers of earlier releases neither report nor accept {@code set_keys}. */
+    private static boolean tracksSetKeys(Doc config) {
+        return config.members().containsKey("set_keys");
+    }
+
+    private static List<String> texts(Doc holder, String field) {
+        return holder.list(field).stream().map(each -> each.text().orElse("")).toList();
+    }
+
+    /** Returns the document with the keys whose path, such as {@code raft.desired_voters}, is accepted. */
+    private static Map<String, Object> filtered(Doc document, Predicate<String> accepted) {
+        Map<String, Object> out = new LinkedHashMap<>();
+        for (String section : document.members().keySet()) {
+            Map<String, Object> members =
+                    new LinkedHashMap<>(document.get(section).members());
+            members.keySet().removeIf(key -> !accepted.test(section + "." + key));
+            if (!members.isEmpty()) {
+                out.put(section, members);
+            }
+        }
+        return out;
+    }
+
+    @Command(name = "unset", description = "Return configuration keys to their defaults, now and in later releases")
+    static final class Unset extends VtCommand {
+        @Parameters(arity = "1..*", paramLabel = "KEY", description = "Key to return to its default")
+        private List<String> keys = new ArrayList<>();
+
+        @Option(names = "--if-revision", paramLabel = "N", description = "Fail unless this is the current revision")
+        private @Nullable Long revision;
+
+        @Option(names = "--comment", paramLabel = "TEXT", description = "Comment to store with the revision")
+        private @Nullable String comment;
+
+        @Override
+        protected int run(Session session) {
+            Doc now = session.api().get(CONFIG, "reading the configuration");
+            for (String key : keys) {
+                if (filtered(now.get("document"), key::equals).isEmpty()) {
+                    throw new CliException(CliError.usage(
+                            "invalid_argument",
+                            Text.safe(key.replaceFirst("(?s)=.*", "=...")) + " is not a configuration key",
+                            "to list the keys that are set: vt config get --set"));
+                }
+            }
+            Map<String, Object> body = new LinkedHashMap<>();
+            body.put("document", filtered(now.get("document"), path -> !keys.contains(path)));
+            if (comment != null) {
+                body.put("comment", comment);
+            }
+            long read = revision == null ? now.number("resource_version") : revision;
+            Doc response = session.api()
+                    .mutateIf(read, "PUT", CONFIG, body, session.idempotencyKey(), "changing the configuration");
+            Doc after = response.get("resource");
+            List<String> stillSet = keys.stream()
+                    .filter(key ->
+                            !tracksSetKeys(after) || texts(after, "set_keys").contains(key))
+                    .map(key -> key + " has its default, but still counts as set; unset it again when all servers"
+                            + " are upgraded")
+                    .toList();
+            printChanged(session, "unset " + String.join(", ", keys), response, stillSet);
             return 0;
         }
     }
@@ -81,13 +167,20 @@ final class ConfigCommands {
             Doc now = file == null ? session.api().get(CONFIG, "reading the configuration") : Doc.NULL;
             Map<String, Object> body = new LinkedHashMap<>();
             body.put("document", file == null ? changed(now.get("document"), keys) : document(session, file));
+            if (tracksSetKeys(now)) {
+                body.put(
+                        "set_keys",
+                        keys.stream()
+                                .map(each -> each.substring(0, each.indexOf('=')))
+                                .toList());
+            }
             if (comment != null) {
                 body.put("comment", comment);
             }
             long read = revision == null ? now.number("resource_version") : revision;
             Doc response = session.api()
                     .mutateIf(read, "PUT", CONFIG, body, session.idempotencyKey(), "changing the configuration");
-            printChanged(session, "set the configuration", response);
+            printChanged(session, "set the configuration", response, List.of());
             return 0;
         }
     }
@@ -204,8 +297,12 @@ final class ConfigCommands {
             if (session.globals().isJson()) {
                 session.print("vt.config_diff/v1", "item", response);
             } else {
-                response.list("changes").forEach(change -> session.out().println(changeLine(change)));
-                if (response.list("changes").isEmpty()) {
+                List<String> lines = new ArrayList<>();
+                response.list("changes").forEach(change -> lines.add(changeLine(change)));
+                texts(response, "set_keys").forEach(key -> lines.add(Text.safe(key) + ": now set"));
+                texts(response, "unset_keys").forEach(key -> lines.add(Text.safe(key) + ": now follows the default"));
+                lines.forEach(session.out()::println);
+                if (lines.isEmpty()) {
                     session.out().println("no difference");
                 }
             }
@@ -243,7 +340,7 @@ final class ConfigCommands {
                             body,
                             session.idempotencyKey(),
                             "rolling the configuration back");
-            printChanged(session, "rolled the configuration back to revision " + wanted, response);
+            printChanged(session, "rolled the configuration back to revision " + wanted, response, List.of());
             return 0;
         }
     }
@@ -262,9 +359,7 @@ final class ConfigCommands {
             session.out().println("revision " + status.str("revision"));
             Table table = new Table("KIND", "NAME", "REVISION", "LAGS", "WAITS_FOR_RESTART");
             for (Doc component : status.list("components")) {
-                List<String> keys = component.list("restart_keys").stream()
-                        .map(key -> key.text().orElse(""))
-                        .toList();
+                List<String> keys = texts(component, "restart_keys");
                 table.row(
                         component.str("kind"),
                         component.str("name"),
@@ -307,10 +402,11 @@ final class ConfigCommands {
                 + JsonWriter.line(change.get("new")));
     }
 
-    private static void printChanged(Session session, String sentence, Doc response) {
-        List<String> warnings = response.get("resource").list("advice").stream()
-                .map(advice -> advice.str("path") + ": " + advice.str("message"))
-                .toList();
+    private static void printChanged(Session session, String sentence, Doc response, List<String> notes) {
+        List<String> warnings = new ArrayList<>(notes);
+        response.get("resource")
+                .list("advice")
+                .forEach(advice -> warnings.add(advice.str("path") + ": " + advice.str("message")));
         new Receipt(
                         sentence,
                         "",

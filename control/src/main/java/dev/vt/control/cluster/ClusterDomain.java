@@ -141,8 +141,7 @@ public final class ClusterDomain {
                         peers.comparison()::isDiverged,
                         peers.comparison()::featureLevelOf,
                         conditions),
-                new ConfigFeature(
-                        context.mutations(), store, clusters, config, serverId, servers::names, peers::isRaft),
+                new ConfigFeature(context, clusters, config, serverId, servers::names, peers::isRaft),
                 events,
                 new MetricFeature(metrics));
     }

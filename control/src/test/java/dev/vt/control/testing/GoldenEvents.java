@@ -30,9 +30,13 @@ public final class GoldenEvents {
 
     /** @param feature a class in the package that has {@code <noun>.events.json} */
     public GoldenEvents(Class<?> feature, String noun) {
+        this(noun, EventSchemas.builder().resource(feature, noun + ".events.json"));
+    }
+
+    /** For events with several versions, whose schemas need their upcasts. */
+    public GoldenEvents(String noun, EventSchemas.Builder schemas) {
         this.directory = Path.of("src/test/resources/golden/event", noun);
-        this.schemas =
-                EventSchemas.builder().resource(feature, noun + ".events.json").build();
+        this.schemas = schemas.build();
     }
 
     /** Checks that the payload equals the golden file and matches the schema. */

@@ -1,25 +1,33 @@
 package dev.vt.control.cluster.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The commands on the configuration. */
 sealed interface ConfigCommand {
-    ObjectNode document();
+    /**
+     * Replaces the document. Clients send back the whole document that they read, so a key becomes set only if its
+     * value changes or {@code setKeys} names it.
+     *
+     * @param document omitted keys return to their default
+     */
+    record Set(
+            ObjectNode document,
+            List<String> setKeys,
+            @Nullable String comment) implements ConfigCommand {
+        public Set {
+            setKeys = List.copyOf(setKeys);
+        }
+    }
 
     /**
-     * Replaces the document.
+     * Restores the keys that were set in an earlier revision.
      *
-     * @param document omitted keys take their default
+     * @param target the earlier revision; 0 is the defaults
      */
-    record Set(ObjectNode document, @Nullable String comment) implements ConfigCommand {}
+    record RollBack(ConfigState target, @Nullable String comment) implements ConfigCommand {}
 
-    /**
-     * Restores the content of an earlier revision.
-     *
-     * @param toRevision the earlier revision; 0 is the defaults
-     * @param document the document of that revision
-     */
-    record RollBack(
-            long toRevision, ObjectNode document, @Nullable String comment) implements ConfigCommand {}
+    /** Gives the keys that are not set this version's defaults. */
+    record FollowDefaults() implements ConfigCommand {}
 }

@@ -35,7 +35,7 @@ record ConfigDiff(List<Changed> changes) {
     }
 
     /** Compares as text, so that an int and a long of the same value are equal. */
-    private static boolean same(@Nullable JsonNode a, @Nullable JsonNode b) {
+    static boolean same(@Nullable JsonNode a, @Nullable JsonNode b) {
         return a != null && b != null && a.toString().equals(b.toString());
     }
 

@@ -1,11 +1,12 @@
 package dev.vt.control.cluster.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.cluster.metadata.Cluster;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.Owner;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -28,15 +29,22 @@ public final class ConfigEdits {
 
     /** @param wanted chooses the edit from the newest revision; it runs again if another revision is committed first */
     public void edit(Draft draft, Function<ClusterConfig, Optional<Edit>> wanted) {
-        ConfigState state = revisions.newest().map(ConfigRevision::state).orElseGet(ConfigState::initial);
+        ConfigState state = revisions.current();
         wanted.apply(ConfigSchema.lenient(state.document())).ifPresent(edit -> {
             ObjectNode document = state.document().deepCopy();
             document.withObjectProperty(edit.section()).put(edit.key(), edit.value());
-            AggregateKey key = ConfigRevisions.key(clusters.require().id());
-            draft.expect(key, Math.toIntExact(state.revision()));
-            draft.decided(
-                    ConfigDecider.decide(state, new ConfigCommand.Set(document, edit.comment())),
-                    event -> ConfigEvent.CODEC.encode(key, Owner.NONE, event));
+            decide(draft, state, new ConfigCommand.Set(document, List.of(), edit.comment()));
         });
+    }
+
+    void followDefaults(Draft draft) {
+        decide(draft, revisions.current(), new ConfigCommand.FollowDefaults());
+    }
+
+    private void decide(Draft draft, ConfigState state, ConfigCommand command) {
+        Cluster cluster = clusters.require();
+        AggregateKey key = ConfigRevisions.key(cluster.id());
+        draft.expect(key, Math.toIntExact(state.revision()));
+        draft.decided(ConfigDecider.decide(state, command, cluster.featureLevel()), event -> event.encode(key));
     }
 }

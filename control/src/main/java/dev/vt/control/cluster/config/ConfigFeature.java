@@ -3,8 +3,8 @@ package dev.vt.control.cluster.config;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
-import dev.vt.control.framework.resource.Mutations;
-import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 /** Registers the configuration. It must be registered before any feature whose projection reads the configuration. */
 public final class ConfigFeature implements Feature {
     private final ConfigHandlers handlers;
+    private final DefaultsReconciler defaults;
 
     /**
      * @param serverId this server's id
@@ -22,16 +23,16 @@ public final class ConfigFeature implements Feature {
      * @param raft whether the log is in Raft mode
      */
     public ConfigFeature(
-            Mutations mutations,
-            StateReader state,
+            ServerContext context,
             Clusters clusters,
             ConfigWatch watch,
             String serverId,
             Supplier<SortedMap<String, String>> serverNames,
             BooleanSupplier raft) {
-        ConfigRevisions revisions = new ConfigRevisions(state);
+        ConfigRevisions revisions = new ConfigRevisions(context.state());
         ConfigStatus status = new ConfigStatus(serverNames, revisions, watch, serverId);
-        this.handlers = new ConfigHandlers(mutations, clusters, revisions, watch, raft, status);
+        this.handlers = new ConfigHandlers(context.mutations(), clusters, revisions, watch, raft, status);
+        this.defaults = new DefaultsReconciler(new ConfigEdits(context.state(), clusters), context.system());
     }
 
     @Override
@@ -46,7 +47,12 @@ public final class ConfigFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        ConfigEvent.CODEC.register(schemas);
+        ConfigEvent.registered(schemas);
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(defaults);
     }
 
     @Override

@@ -18,16 +18,18 @@ import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.Owner;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP endpoints with which operators read and change the configuration, its revisions and its status. */
@@ -36,9 +38,12 @@ final class ConfigHandlers {
      * The request body that sets the configuration.
      *
      * @param document the whole document; omitted keys take their default
+     * @param setKeys keys that count as set even if their value does not change
      */
     record SetRequest(
-            @Nullable ObjectNode document, @Nullable String comment) {}
+            @Nullable ObjectNode document,
+            @Nullable List<String> setKeys,
+            @Nullable String comment) {}
 
     record ValidateRequest(@Nullable ObjectNode document) {}
 
@@ -102,13 +107,17 @@ final class ConfigHandlers {
         out.put("author_type", newest.authorType());
         out.put("author_id", newest.authorId());
         out.set("document", newest.document());
-        out.set("advice", advice(ConfigSchema.lenient(newest.document())));
+        ConfigState content = revisions.content(newest);
+        out.set("set_keys", Json.toTree(content.setKeys()));
+        out.set("advice", advice(content));
         return out;
     }
 
-    private ArrayNode advice(ClusterConfig config) {
+    private ArrayNode advice(ConfigState content) {
         ArrayNode out = Json.array();
-        ConfigRules.advice(config, raft.getAsBoolean())
+        Stream.concat(
+                        ConfigRules.advice(ConfigSchema.lenient(content.document()), raft.getAsBoolean()).stream(),
+                        ConfigDefaults.pending(content).stream())
                 .forEach(advice -> out.addObject()
                         .put("code", advice.code())
                         .put("path", advice.path())
@@ -123,9 +132,13 @@ final class ConfigHandlers {
                 .text("/comment", body.comment(), MAX_COMMENT)
                 .done();
         requireIfMatch(call);
-        ConfigCommand.Set command =
-                new ConfigCommand.Set(Objects.requireNonNull(body.document()), blankIsNone(body.comment()));
-        return run(call, command);
+        ObjectNode document = Objects.requireNonNull(body.document());
+        List<String> setKeys = new ArrayList<>(Objects.requireNonNullElse(body.setKeys(), List.of()));
+        if (!new HashSet<>(ConfigSchema.flat(document).keySet()).containsAll(setKeys)) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.INVALID_ARGUMENT, "set_keys names a key that the document does not contain"));
+        }
+        return run(call, new ConfigCommand.Set(document, setKeys, blankIsNone(body.comment())));
     }
 
     private Reply rollback(Call call) {
@@ -136,7 +149,7 @@ final class ConfigHandlers {
                 .done();
         requireIfMatch(call);
         ConfigRevision wanted = revision(Objects.requireNonNull(body.toRevision()));
-        return run(call, new ConfigCommand.RollBack(wanted.revision(), wanted.document(), blankIsNone(body.comment())));
+        return run(call, new ConfigCommand.RollBack(revisions.content(wanted), blankIsNone(body.comment())));
     }
 
     private static @Nullable String blankIsNone(@Nullable String comment) {
@@ -160,20 +173,20 @@ final class ConfigHandlers {
     }
 
     private void attempt(Draft draft, Call call, ConfigCommand command) {
-        String clusterId = clusters.require().id();
+        Cluster cluster = clusters.require();
+        String clusterId = cluster.id();
         AggregateKey key = ConfigRevisions.key(clusterId);
-        ConfigState state = revisions.newest().map(ConfigRevision::state).orElseGet(ConfigState::initial);
+        ConfigState state = revisions.current();
         draft.target(key, Math.toIntExact(state.revision()))
                 .id("config", clusterId)
                 .resource(clusterId);
-        boolean changed = draft.decided(
-                ConfigDecider.decide(state, command), event -> ConfigEvent.CODEC.encode(key, Owner.NONE, event));
+        boolean changed =
+                draft.decided(ConfigDecider.decide(state, command, cluster.featureLevel()), event -> event.encode(key));
         if (changed) {
-            String summary = switch (command) {
-                case ConfigCommand.Set set -> "revision " + (state.revision() + 1);
-                case ConfigCommand.RollBack back ->
-                    "revision " + (state.revision() + 1) + ", content of " + back.toRevision();
-            };
+            String summary = "revision " + (state.revision() + 1)
+                    + (command instanceof ConfigCommand.RollBack back
+                            ? ", content of " + back.target().revision()
+                            : "");
             Audit.allowed(draft, call, call.endpoint().operation(), clusterId);
             draft.change(Change.update("config", clusterId, "cluster", summary));
         }
@@ -186,16 +199,15 @@ final class ConfigHandlers {
         ArrayNode violations = Json.array();
         ArrayNode advice = Json.array();
         ArrayNode diff = Json.array();
-        switch (ConfigSchema.read(Objects.requireNonNull(body.document()))) {
+        ConfigState now = revisions.current();
+        ConfigState wanted = ConfigDecider.edited(
+                now, new ConfigCommand.Set(Objects.requireNonNull(body.document()), List.of(), null));
+        switch (ConfigSchema.read(wanted.document())) {
             case Reading.Invalid(List<Violation> found) ->
                 found.forEach(violation -> violations.add(Json.toTree(violation.details())));
-            case Reading.Valid(ObjectNode document, ClusterConfig config) -> {
-                advice = advice(config);
-                ObjectNode now = revisions
-                        .newest()
-                        .map(ConfigRevision::document)
-                        .orElseGet(() -> ConfigState.initial().document());
-                diff = ConfigDiff.of(now, document).json();
+            case Reading.Valid(ObjectNode document, ClusterConfig _) -> {
+                advice = advice(wanted);
+                diff = ConfigDiff.of(now.document(), document).json();
             }
         }
         out.put("valid", violations.isEmpty());
@@ -220,7 +232,10 @@ final class ConfigHandlers {
     }
 
     private Reply version(Call call) {
-        return Reply.ok(find(call.pathParameter("revision")).json());
+        ConfigRevision found = find(call.pathParameter("revision"));
+        ObjectNode out = found.json();
+        out.set("set_keys", Json.toTree(revisions.content(found).setKeys()));
+        return Reply.ok(out);
     }
 
     private ConfigRevision find(String number) {
@@ -233,14 +248,15 @@ final class ConfigHandlers {
 
     /** {@code to} defaults to the newest revision. */
     private Reply diff(Call call) {
-        ConfigState newest = revisions.newest().map(ConfigRevision::state).orElseGet(ConfigState::initial);
-        long from = call.number("from", Math.max(0, newest.revision() - 1), 0, Long.MAX_VALUE);
-        long to = call.number("to", newest.revision(), 0, Long.MAX_VALUE);
+        long newest = revisions.newest().map(ConfigRevision::revision).orElse(0L);
+        long from = call.number("from", Math.max(0, newest - 1), 0, Long.MAX_VALUE);
+        long to = call.number("to", newest, 0, Long.MAX_VALUE);
         ObjectNode out = Json.object().put("from", from).put("to", to);
-        out.set(
-                "changes",
-                ConfigDiff.of(revision(from).document(), revision(to).document())
-                        .json());
+        ConfigState before = revisions.content(revision(from));
+        ConfigState after = revisions.content(revision(to));
+        out.set("changes", ConfigDiff.of(before.document(), after.document()).json());
+        out.set("set_keys", Json.toTree(SetKeys.added(before, after)));
+        out.set("unset_keys", Json.toTree(SetKeys.added(after, before)));
         return Reply.ok(out);
     }
 

@@ -55,6 +55,11 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         return section + "." + name;
     }
 
+    /** Returns this key's value in a document; a missing node if it has none. */
+    JsonNode in(JsonNode document) {
+        return document.path(section).path(name);
+    }
+
     private Class<?> type() {
         return component.getType();
     }

@@ -18,6 +18,7 @@ final class ConfigProjection implements Projection {
               config_id text COLLATE "C" NOT NULL,
               document text COLLATE "C" NOT NULL,
               changed_keys text COLLATE "C" NOT NULL,
+              set_keys text COLLATE "C",
               comment text COLLATE "C",
               to_revision bigint,
               author_type text COLLATE "C" NOT NULL,
@@ -35,7 +36,7 @@ final class ConfigProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 1;
+        return 2;
     }
 
     @Override
@@ -61,18 +62,20 @@ final class ConfigProjection implements Projection {
             case ConfigEvent.RolledBack back -> Long.valueOf(back.toRevision());
             case ConfigEvent.Reset reset -> Long.valueOf(0);
         };
+        List<String> setKeys = event.setKeys();
         OffsetDateTime at = stored.occurredAt().atOffset(ZoneOffset.UTC);
         ViewWrites.of(tx)
                 .update("""
-                        INSERT INTO config_revisions (revision, config_id, document, changed_keys, comment, to_revision,
-                          author_type, author_id, resource_version, created_at, updated_at, last_event_id)
-                        VALUES (:revision, :config, :document, :changed, :comment, :to, :author_type, :author, :version,
-                          :at, :at, :event)
+                        INSERT INTO config_revisions (revision, config_id, document, changed_keys, set_keys, comment,
+                          to_revision, author_type, author_id, resource_version, created_at, updated_at, last_event_id)
+                        VALUES (:revision, :config, :document, :changed, :set, :comment, :to, :author_type, :author,
+                          :version, :at, :at, :event)
                         ON CONFLICT (revision) DO NOTHING""")
                 .bind("revision", event.revision())
                 .bind("config", stored.aggregate().id())
                 .bind("document", CanonicalJson.text(event.document()))
                 .bind("changed", Json.toTree(event.changedKeys()).toString())
+                .bind("set", setKeys == null ? null : Json.toTree(setKeys).toString())
                 .bind("comment", event.comment())
                 .bind("to", toRevision)
                 .bind("author_type", stored.actor().type())

@@ -1,7 +1,9 @@
 package dev.vt.control.cluster.config;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
+import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -24,7 +26,27 @@ final class ConfigRevisions {
         return state.read(ConfigRevisions::newest);
     }
 
-    static Optional<ConfigRevision> newest(Handle handle) {
+    /** Returns the content of the newest revision, or the defaults. */
+    ConfigState current() {
+        return newest().map(this::content).orElseGet(ConfigState::initial);
+    }
+
+    ConfigState content(ConfigRevision revision) {
+        List<String> setKeys = revision.setKeys();
+        return setKeys == null
+                ? SetKeys.inferred(page(0, false, Math.toIntExact(revision.revision())))
+                : new ConfigState(revision.revision(), revision.document(), setKeys);
+    }
+
+    /** Reads only the document, because at start-up the view may still have the columns of an earlier release. */
+    static Optional<JsonNode> newestDocument(Handle handle) {
+        return handle.createQuery("SELECT document FROM config_revisions ORDER BY revision DESC LIMIT 1")
+                .mapTo(String.class)
+                .findOne()
+                .map(Json::parse);
+    }
+
+    private static Optional<ConfigRevision> newest(Handle handle) {
         return handle.createQuery("SELECT * FROM config_revisions ORDER BY revision DESC LIMIT 1")
                 .map((row, context) -> ConfigRevision.of(row))
                 .findOne();

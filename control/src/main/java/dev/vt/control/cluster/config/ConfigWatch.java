@@ -67,9 +67,7 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
      * with the same configuration.
      */
     public static ClusterConfig asOf(Handle tx) {
-        return ConfigRevisions.newest(tx)
-                .map(newest -> ConfigSchema.lenient(newest.document()))
-                .orElse(ClusterConfig.DEFAULT);
+        return ConfigRevisions.newestDocument(tx).map(ConfigSchema::lenient).orElse(ClusterConfig.DEFAULT);
     }
 
     Active active() {

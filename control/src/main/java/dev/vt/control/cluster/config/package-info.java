@@ -13,6 +13,9 @@
  * that uses a key reads it from the supplier each time and never caches it. {@code ClusterConfigKeysTest} checks which
  * keys are read.
  *
+ * <p>A revision also stores which keys an operator set. After an upgrade, {@link
+ * dev.vt.control.cluster.config.DefaultsReconciler} writes a revision in which the others have the new defaults (ADR 194).
+ *
  * <p>Revision 0 is the built-in defaults. A rollback is a new revision with old content, validated against the current
  * rules. No key holds a secret.
  */

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.testing.GoldenEvents;
+import dev.vt.eventlog.EventSchemas;
 import dev.vt.kernel.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ConfigEventCodecTest {
-    private final GoldenEvents golden = new GoldenEvents(ConfigFeature.class, "config");
+    private final GoldenEvents golden = new GoldenEvents("config", ConfigEvent.registered(EventSchemas.builder()));
 
     /** A fixed document, so that adding a key does not change the golden files. */
     private static ObjectNode document() {
@@ -20,9 +21,9 @@ class ConfigEventCodecTest {
 
     @Test
     void everyEventReadsAsItWasWritten() {
-        ConfigEvent set = new ConfigEvent.Set(7, document(), List.of("raft.desired_voters"), "more voters");
-        ConfigEvent bare = new ConfigEvent.Set(1, document(), List.of(), null);
-        ConfigEvent back = new ConfigEvent.RolledBack(8, document(), List.of("raft.desired_voters"), null, 6L);
+        ConfigEvent set = new ConfigEvent.Set(7, document(), List.of("raft.desired_voters"), null, "more voters");
+        ConfigEvent bare = new ConfigEvent.Set(1, document(), List.of(), null, null);
+        ConfigEvent back = new ConfigEvent.RolledBack(8, document(), List.of("raft.desired_voters"), null, null, 6L);
         check(set, "");
         check(bare, "bare");
         check(back, "");

@@ -1,5 +1,6 @@
 package dev.vt.control.cluster.config;
 
+import static dev.vt.control.testing.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,6 +8,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
+import dev.vt.eventlog.Actor;
+import dev.vt.eventlog.Batch;
+import dev.vt.eventlog.NewEvent;
 import dev.vt.kernel.Json;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -224,6 +228,51 @@ class ConfigHandlersTest {
         assertThat(status.path("components"))
                 .noneMatch(each -> each.path("lags").asBoolean());
         assertThat(operator.get("/v1/orgs?limit=61").code()).isEqualTo("invalid_argument");
+    }
+
+    @Test
+    void aRevisionOfAnEarlierReleaseFollowsTheNewDefaults() {
+        ObjectNode stored = ConfigSchema.complete(
+                ConfigDocuments.parse("{\"raft\": {\"desired_voters\": 5}, \"limits\": {\"page_items\": 60}}"));
+        stored.remove("sites");
+        NewEvent event = new ConfigEvent.Set(1, stored, List.of("raft.desired_voters"), null, null)
+                .encode(ConfigRevisions.key(
+                        operator.get(CONFIG).json().path("id").asText()));
+        Actor user = new Actor("user", server.bootstrapped().userId());
+        server.control()
+                .store()
+                .append(new Batch("bat_1", server.now(), user, "req_1", null, List.of(), List.of(event), List.of()));
+
+        await("the new defaults", () -> operator.get(CONFIG + "/versions/2").status() == 200);
+
+        JsonNode config = operator.get(CONFIG).json();
+        assertThat(config.path("author_type").asText()).isEqualTo("system");
+        assertThat(config.path("set_keys")).extracting(JsonNode::asText).containsExactly("raft.desired_voters");
+        assertThat(config.path("advice").findValuesAsText("code")).doesNotContain("default_pending");
+        assertThat(operator.get(CONFIG + "/diff?from=0").json().path("changes"))
+                .extracting(change -> change.path("path").asText())
+                .containsExactly("raft.desired_voters");
+        JsonNode first = operator.get(CONFIG + "/versions/1").json();
+        assertThat(first.at("/document/limits/page_items").asInt()).isEqualTo(60);
+        assertThat(first.path("set_keys")).isEqualTo(config.path("set_keys"));
+    }
+
+    @Test
+    void aKeyIsSetToItsDefaultUnsetAndRestored() {
+        ObjectNode pin = body(voters(3));
+        pin.putArray("set_keys").add("raft.desired_voters");
+        assertThat(operator.ifMatch(0).put(CONFIG, pin).resource().path("set_keys"))
+                .isEqualTo(pin.path("set_keys"));
+
+        assertThat(set(1, "{}").resource().path("set_keys")).isEmpty();
+        assertThat(operator.get(CONFIG + "/diff").json().path("unset_keys")).isEqualTo(pin.path("set_keys"));
+
+        TestReply back =
+                operator.ifMatch(2).post(CONFIG + "/rollback", Json.object().put("to_revision", 1));
+        assertThat(back.resource().path("set_keys")).isEqualTo(pin.path("set_keys"));
+
+        pin.withArrayProperty("set_keys").add("limits.page_items");
+        assertThat(operator.ifMatch(3).put(CONFIG, pin).code()).isEqualTo("invalid_argument");
     }
 
     @Test

@@ -20,12 +20,18 @@ public final class ConfigReference {
             ```sh
             vt config get
             vt config set acme.email=ops@example.com 'registry.private_hosts=["10.20.0.0/16"]'
+            vt config get --set
+            vt config unset acme.email
             vt config versions
             ```
 
-            A change needs no restart unless the table notes one. A revision stores every key, so a new release's defaults do not
-            change a cluster whose configuration has been set. Revision 0 is the defaults: `vt config rollback 0 --if-revision 1`
+            A change needs no restart unless the table notes one. Revision 0 is the defaults: `vt config rollback 0 --if-revision 1`
             undoes the first change.
+
+            A key keeps the value that you set, even if it equals the default. All other keys follow the defaults of the release:
+            [an upgrade](../operations/upgrades.md#configuration-defaults) can change them. `vt config get --set` prints the keys
+            that are set, and `vt config unset` returns a key to its default. With `vt config set --file`, a key becomes set if the
+            file changes its value, and an omitted key is unset. A rollback restores the keys that were set in that revision.
             """;
 
     private ConfigReference() {}

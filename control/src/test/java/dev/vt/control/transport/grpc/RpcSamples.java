@@ -469,9 +469,10 @@ final class RpcSamples {
                 "ConfigService/Set",
                 SetConfigRequest.newBuilder()
                         .setDocumentJson(ByteString.copyFromUtf8(document))
+                        .addSetKeys("limits.reads_per_minute")
                         .setComment("more"),
                 "PUT /v1/cluster/config",
-                "{\"document\":" + document + ",\"comment\":\"more\"}",
+                "{\"document\":" + document + ",\"set_keys\":[\"limits.reads_per_minute\"],\"comment\":\"more\"}",
                 1);
         add(
                 "ConfigService/Rollback",
