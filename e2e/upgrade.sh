@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
-# Upgrades an installation of the released version role by role. Its VMs must keep running, its data must open whole, and the released
+# Upgrades an installation of a released version role by role. Its VMs must keep running, its data must open whole, and the released
 # client, agent and edge must work against the new server. Needs root, a built program (./dev build) and the project's git history.
-# e2e/upgrade.sh direct|raft [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/upgrade.sh RELEASE direct|raft [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# VT_RELEASED_DIR may name a built checkout of that release.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
-mode=${1:?the mode of the log: direct or raft}
-release=b118f669
+release=${1:?the released commit: b118f669 or cbc874ef}
+mode=${2:?the mode of the log: direct or raft}
 released=${VT_RELEASED_DIR:-$PWD/guest/build/released-$release}
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-upg}
 hosts_count=1
@@ -19,21 +20,35 @@ nodes_begin upgrade
 
 export VT_ORG=dev VT_PROJECT=sample VT_ENV=prod
 current=$PWD
-image=127.0.0.1:8440/dev/hello:1
 
-all_steps() { printf '%s\n' build up populate server agent restore_volume restore_server; }
+case $release in
+  b118f669)
+    # This release can pull from its own registry only with --dev, which serves plain HTTP.
+    registry=127.0.0.1:8440 api_urls=http://127.0.0.1:8440 server_flags=(--dev)
+    operator() {
+      on 1 env VT_SERVER="$api_urls" XDG_CONFIG_HOME="$home/client" XDG_DATA_HOME="$home/client" XDG_STATE_HOME="$home/client" "$vt_program" "$@"
+    }
+    serves() { on 1 curl -sf --max-time 2 "$api_urls/readyz" -o /dev/null; }
+    all_steps() { printf '%s\n' build up populate server agent config restore_volume restore_server; }
+    ;;
+  cbc874ef)
+    server_flags=(--listen '[::]:8440')
+    serves() { on 1 curl -sf -g --max-time 2 --cacert "$home/server/ca.pem" "$api_urls/readyz" -o /dev/null; }
+    all_steps() {
+      printf '%s\n' build package_layout up populate populate_more server agent config sites restore_volume restore_vm \
+        continuous_backup restore_server restore_store
+    }
+    ;;
+  *) die "$release is not a release; use b118f669 or cbc874ef" ;;
+esac
+image=$registry/dev/hello:1
 
 # Selects the program and the kernel bundle for the client and for roles that start from now on.
 use() { vt_program=$1/vt bundle_link=$1/guest/build/bundle; }
 
-# The released version can pull from its own registry only with --dev, so these replace the functions of nodes.sh.
-operator() {
-  on 1 env VT_SERVER=http://127.0.0.1:8440 XDG_CONFIG_HOME="$home/client" XDG_DATA_HOME="$home/client" XDG_STATE_HOME="$home/client" "$vt_program" "$@"
-}
-start_server() { role server 1 server run --data-dir "${1:-$home/server}" --mode "$mode" --dev --grpc-listen '[fd99::1]:8441'; }
-serves() { on 1 curl -sf --max-time 2 http://127.0.0.1:8440/readyz -o /dev/null; }
+start_server() { role server 1 server run --data-dir "${1:-$home/server}" --mode "$mode" --grpc-listen '[fd99::1]:8441' "${server_flags[@]}"; }
 
-deploy() { operator deploy --app "$1" --manifest "$released/samples/$1/vt.toml" --image $image --yes --wait --wait-timeout 5m; }
+deploy() { operator deploy --app "$1" --manifest "$released/samples/$1/vt.toml" --image "$image" --yes --wait --wait-timeout 5m; }
 in_keeper() { operator exec --app keeper --process keeper --no-tty -- "$@"; }
 answers() { prints 'secrets DATABASE_URL' on 1 curl -sf -g --max-time 5 'http://[fd99::1]:8080/'; }
 
@@ -71,8 +86,21 @@ check() {
 step_build() {
   [ ! -f "$released/$dist/built" ] || return 0
   mkdir -p "$released"
-  git archive $release | tar -x -C "$released"
+  git archive "$release" | tar -x -C "$released"
   "$released/dev" build
+}
+
+# package_layout CHECKOUT: the users, directories and configuration files that an installed package relies on.
+package_layout() {
+  (cd "$1/distribution/packaging/systemd" &&
+    grep -E '^(User|StateDirectory|RuntimeDirectory|ConditionPathExists)=' ./*.service && grep '^[a-zA-Z]' sysusers.conf tmpfiles.conf) | sort
+}
+
+step_package_layout() {
+  package_layout "$released" >"$work/before"
+  expect_text "$work/before" 'StateDirectory=vt/server'
+  package_layout "$current" | comm -23 "$work/before" - >"$work/lost"
+  [ ! -s "$work/lost" ] || fail "the package no longer has: $(cat "$work/lost")"
 }
 
 step_up() {
@@ -83,7 +111,7 @@ step_up() {
 step_populate() {
   use "$released"
   samples/hello/build.sh 1 >&2
-  operator image push guest/build/samples/hello-1 $image >/dev/null
+  operator image push guest/build/samples/hello-1 "$image" >/dev/null
   operator projects create sample >/dev/null
   local app backup
   for app in hello keeper; do
@@ -98,12 +126,31 @@ step_populate() {
   backup=$(operator backups create --volume keeper-prod-data --yes --format ids)
   expect_exit 0 operator wait backup "$backup" --for succeeded --wait-timeout 3m
   echo "$backup" >"$home/backup-id"
-  expect_exit 0 operator vms create machine --image $image --memory 128Mi --disk 512Mi --start
+  expect_exit 0 operator vms create machine --image "$image" --memory 128Mi --disk 512Mi --start
   expect_exit 0 operator wait vm machine --wait-timeout 3m
   operator vms console machine --no-tty -- sh -c 'echo kept >/srv/mine'
   on 1 "$vt_program" server backup --data-dir "$home/server" --out "$home/server.backup" >&2
   running | tee "$home/running" >&2
   [ "$(grep -c '^[0-9]' "$home/running")" -ge 3 ] || fail "the processes of the VMs were not found"
+}
+
+all_stored() {
+  operator cluster backups status --json | jq -e '.item | .state == "current" and .last_event_id == .head_event_id and .blobs_queued == 0' >/dev/null
+}
+sites_data() { operator sites settings get --json && operator site-hosts get web1 --json | jq '.item | {id, address, public_key}'; }
+
+# What b118f669 did not have: VM backups, sites and the continuous backup.
+step_populate_more() {
+  use "$released"
+  operator vms console machine --no-tty -- sync
+  expect_exit 0 operator vms backup machine --wait
+  expect_exit 0 operator sites settings set --preview-domain preview.example.test
+  expect_exit 0 operator site-hosts add web1 --address fd99::1 --user admin
+  sites_data >"$home/sites"
+  operator config set backup.segment_every_seconds=10 >/dev/null
+  expect_within 180 all_stored
+  mkdir "$home/released-store"
+  cp -a "$home/backups/control-plane" "$home/released-store"
 }
 
 step_server() {
@@ -129,6 +176,46 @@ step_agent() {
   check
 }
 
+set_keys() { operator config get --json | jq -r '.item.set_keys | map(select(. != "backup.segment_every_seconds")) | join(" ")'; }
+# Prints the keys that differ from the defaults of this version although they are not set.
+outdated_keys() {
+  operator config diff 0 --json | jq -r '.item | (.changes | map(.path)) - .set_keys | join(" ")'
+}
+
+# Only what was set under the release counts as set. All other keys, including new ones, have the new defaults.
+step_config() {
+  use "$current"
+  expect_within 60 prints '^$' outdated_keys
+  [ "$(set_keys)" = "backup.stores limits.reads_per_minute limits.writes_per_minute" ] || fail "these keys count as set: $(set_keys)"
+  expect_exit 0 operator config unset limits.writes_per_minute
+  # The released client sends back every key.
+  use "$released"
+  expect_exit 0 operator config set limits.page_items=150
+  use "$current"
+  [ "$(set_keys)" = "backup.stores limits.page_items limits.reads_per_minute" ] || fail "these keys count as set: $(set_keys)"
+}
+
+# No SSH server listens at the host's address. The check gets that far only if the host's private key opens.
+step_sites() {
+  use "$current"
+  sites_data | diff "$home/sites" - >&2 || fail "the settings or the host of the sites changed"
+  expect_exit 9 operator site-hosts check web1
+  expect_text "$work/out" '^unreachable: '
+}
+
+step_restore_vm() {
+  use "$current"
+  operator vms console machine --no-tty -- sh -c 'echo changed >/srv/mine; sync'
+  expect_exit 0 operator vms stop machine --wait
+  expect_exit 0 operator vms restore machine --start --wait --yes
+  expect_within 120 prints '^kept$' operator vms console machine --no-tty -- cat /srv/mine
+}
+
+step_continuous_backup() {
+  use "$current"
+  expect_within 180 all_stored
+}
+
 step_restore_volume() {
   use "$current"
   local restore
@@ -141,15 +228,27 @@ step_restore_volume() {
   expect_within 60 prints '^written once$' in_keeper cat /data/file
 }
 
-step_restore_server() {
+# restore_into DIRECTORY FLAG...: replaces the server with one that is restored from a backup of the release.
+restore_into() {
   use "$current"
   stop_role TERM server
-  on 1 ./vt server restore --data-dir "$home/restored" --from "$home/server.backup" --master-key-file "$home/server/master.key" >&2
-  start_server "$home/restored"
+  on 1 ./vt server restore --data-dir "$1" --master-key-file "$home/server/master.key" "${@:2}" >&2
+  start_server "$1"
   expect_within 300 serves
   expect_within 60 prints DATABASE_URL operator secrets list --app hello
   expect_within 30 prints machine operator vms list
   expect_exit 0 operator cluster verify
 }
 
-run_steps "upgrade ($mode)" "${@:2}"
+step_restore_server() { restore_into "$home/restored" --from "$home/server.backup"; }
+
+step_restore_store() {
+  # The machines have seen later events than this backup has, and would ask for another recovery.
+  stop_role TERM agent-1
+  stop_role TERM edge-1
+  restore_into "$home/from-store" --from-store "dir:$home/released-store"
+  expect_within 30 prints succeeded operator vms backups machine
+  step_sites
+}
+
+run_steps "upgrade ($release, $mode)" "${@:3}"

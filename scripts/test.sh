@@ -13,7 +13,7 @@
 #   sites    [STEP...] WordPress operations on a site host with systemd, from provisioning to promotion; not in all, because it takes minutes
 #   install  the packages on fresh machines with systemd, by the commands of the manual; an upgrade under load, a reboot and a removal; not in all
 #   rented   [STEP...] the package on Debian 13 with IPv4 only: an app and a VM on two emulated hosts with real KVM, then the app in containers; not in all
-#   upgrade  an installation of the released version is upgraded role by role, in direct and in Raft mode; not in all, because it builds that version
+#   upgrade  an installation of each released version is upgraded role by role; not in all, because it builds those versions
 #   network  three nodes and two edges as hosts of their own; not in all, because it takes minutes
 #   images   nginx, Redis, a JVM and PostgreSQL from Debian's packages, and a database that is backed up and restored on another node under load;
 #            a disk with Debian, booted by UEFI; not in all, because it makes the images first
@@ -150,8 +150,11 @@ stage_rented() {
 
 stage_upgrade() {
   build_all
-  e2e/upgrade.sh direct
-  e2e/upgrade.sh raft
+  # It would name one checkout for both releases.
+  unset VT_RELEASED_DIR
+  e2e/upgrade.sh b118f669 direct
+  e2e/upgrade.sh b118f669 raft
+  e2e/upgrade.sh cbc874ef raft
 }
 
 stage_network() {
