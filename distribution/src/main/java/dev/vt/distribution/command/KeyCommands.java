@@ -124,7 +124,7 @@ final class KeyCommands {
                 "",
                 "Encrypt a copy of master.key, then name a program that prints it, such as a KMS client or:",
                 "",
-                "  /usr/bin/systemd-creds decrypt --name=vt /etc/vt/master.cred -    (the machine's TPM)",
+                "  /usr/bin/systemd-creds decrypt --name=vt /etc/vt/master.cred -    (the TPM, as root)",
                 "  /usr/bin/age -d /etc/vt/master.age                                (a passphrase)",
                 "",
                 "The program must print the same keys. master.key then holds the program's command line instead of the"

@@ -13,7 +13,7 @@ enum SandboxFailure {
             "The server needs a writable /proc/sys/user, which a container or ProtectKernelTunables=yes takes away;"
                     + " check with: systemctl cat vt-server"),
     FILTERED_SYSTEM_CALL(
-            "Function not implemented",
+            "Function not implemented|mkdir parents.*Bad file descriptor",
             "A system call filter blocks bubblewrap, as RestrictSUIDSGID=yes does; check with: systemctl cat vt-server"),
     NO_USER_NAMESPACES(
             "new namespace|uid map|RTM_NEWADDR",

@@ -17,6 +17,7 @@ class SandboxFailureTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             bwrap: Unknown option --disable-userns                                          | 0.8 or later
             bwrap: Can't open source /usr/lib: Function not implemented                     | RestrictSUIDSGID
+            bwrap: Can't mkdir parents for /home/vt: Bad file descriptor                    | RestrictSUIDSGID
             bwrap: No permissions to create new namespace                                   | user namespaces
             bwrap: setting up uid map: Permission denied                                    | user namespaces
             bwrap: cannot open /proc/sys/user/max_user_namespaces: Read-only file system    | ProtectKernelTunables
