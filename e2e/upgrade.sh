@@ -32,7 +32,8 @@ case $release in
     all_steps() { printf '%s\n' build up populate server agent config restore_volume restore_server; }
     ;;
   cbc874ef)
-    server_flags=(--listen '[::]:8440')
+    server_flags=(--listen '[::]:8440' --advertise fd99::1)
+    [ "$mode" = direct ] || server_flags+=(--raft-listen '[fd99::1]:8442')
     serves() { on 1 curl -sf -g --max-time 2 --cacert "$home/server/ca.pem" "$api_urls/readyz" -o /dev/null; }
     all_steps() {
       printf '%s\n' build package_layout up populate populate_more server agent config sites restore_volume restore_vm \

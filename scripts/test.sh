@@ -154,6 +154,7 @@ stage_upgrade() {
   unset VT_RELEASED_DIR
   e2e/upgrade.sh b118f669 direct
   e2e/upgrade.sh b118f669 raft
+  e2e/upgrade.sh cbc874ef direct
   e2e/upgrade.sh cbc874ef raft
 }
 
