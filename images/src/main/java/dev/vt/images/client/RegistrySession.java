@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The authenticated requests of one pull or push, for one repository. Thread-safe. Each call makes one attempt and
  * throws {@link TransientRegistryException} for transient failures and {@link ImageException} for permanent ones.
+ *
+ * <p>A password is sent only in answer to a challenge, as Docker does: GHCR refuses an unsolicited one with 403 and no
+ * challenge. A bearer token is for the built-in registry, and is sent with the first request.
  */
 final class RegistrySession {
     private static final int MAX_REDIRECTS = 5;
@@ -51,6 +54,7 @@ final class RegistrySession {
     private final boolean plainHttp;
     private final String scope;
     private volatile @Nullable String authorization;
+    private volatile boolean pinged;
     private volatile boolean reached;
 
     /**
@@ -74,8 +78,7 @@ final class RegistrySession {
         this.plainHttp = route.plainHttp() || options.plainHttpHosts().contains(host);
         this.scope = path.isEmpty() ? "" : "repository:" + path + ":" + actions;
         this.authorization = switch (credentials) {
-            case RegistryCredentials.Anonymous ignored -> null;
-            case RegistryCredentials.Basic basic -> basicHeader(basic);
+            case RegistryCredentials.Anonymous _, RegistryCredentials.Basic _ -> null;
             case RegistryCredentials.Bearer bearer -> "Bearer " + new String(bearer.token(), StandardCharsets.UTF_8);
         };
     }
@@ -121,25 +124,58 @@ final class RegistrySession {
     }
 
     /**
-     * Sends a request, following redirects for GET and HEAD. After a 401 it fetches a token and retries once.
+     * Sends a request, following redirects for GET and HEAD. After a 401 it answers the challenge and retries once.
      *
      * @return a response with a status below 300, or 416
      */
     HttpResponse<InputStream> exchange(String method, URI uri, Map<String, String> headers, BodyPublisher body)
             throws IOException, InterruptedException {
+        if (credentials instanceof RegistryCredentials.Basic && !pinged) {
+            ping();
+        }
         HttpResponse<InputStream> response = followingRedirects(method, uri, headers, body);
-        if (response.statusCode() == 401) {
-            List<AuthChallenge> challenges = challenges(response);
-            Optional<AuthChallenge> bearer =
-                    challenges.stream().filter(c -> c.scheme().equals("bearer")).findFirst();
-            if (bearer.isEmpty() || credentials instanceof RegistryCredentials.Bearer) {
-                throw unauthorized();
-            }
-            authorization = "Bearer " + fetchToken(bearer.get());
+        if (isChallenge(response)) {
+            String refused =
+                    response.request().headers().firstValue("Authorization").orElse("");
+            // Registries lock an account after a few wrong passwords, so a rejected one is not repeated.
+            authorization = answer(challenges(response))
+                    .filter(next -> !(next.startsWith("Basic ") && next.equals(refused)))
+                    .orElseThrow(this::unauthorized);
             response = followingRedirects(method, uri, headers, body);
         }
         requireSuccess(response);
         return response;
+    }
+
+    /**
+     * Asks the API root how to log in. The first real request cannot replace this: a registry may answer an anonymous
+     * one with 403 or 404, or serve it under a lower rate limit.
+     */
+    private void ping() throws IOException, InterruptedException {
+        HttpResponse<InputStream> response = once("GET", root(), Map.of(), BodyPublishers.noBody(), null);
+        List<AuthChallenge> challenges = challenges(response);
+        if (isChallenge(response)) {
+            authorization = answer(challenges).orElse(null);
+        }
+        // After a temporary failure, the next attempt asks again.
+        pinged = response.statusCode() < 500 && response.statusCode() != 429;
+    }
+
+    /** The target of a redirect must not choose the token service, which receives the password. */
+    private boolean isChallenge(HttpResponse<InputStream> response) {
+        return response.statusCode() == 401 && isOwnHost(response.uri());
+    }
+
+    /** Returns the next {@code Authorization} header; empty if there is none left to try. */
+    private Optional<String> answer(List<AuthChallenge> challenges) throws IOException, InterruptedException {
+        Optional<AuthChallenge> bearer =
+                challenges.stream().filter(c -> c.scheme().equals("bearer")).findFirst();
+        if (bearer.isPresent() && !(credentials instanceof RegistryCredentials.Bearer)) {
+            return Optional.of("Bearer " + fetchToken(bearer.get()));
+        }
+        return credentials instanceof RegistryCredentials.Basic basic
+                ? Optional.of(basicHeader(basic))
+                : Optional.empty();
     }
 
     private HttpResponse<InputStream> followingRedirects(
@@ -235,7 +271,8 @@ final class RegistrySession {
         URI uri = resolve(root(), realm + (realm.contains("?") ? "&" : "?") + String.join("&", query));
         String basic = credentials instanceof RegistryCredentials.Basic b ? basicHeader(b) : null;
         HttpResponse<InputStream> response = once("GET", uri, Map.of(), BodyPublishers.noBody(), basic);
-        if (response.statusCode() == 401) {
+        // GHCR rejects a password with 403. Without a scope, nothing else can have been denied.
+        if (response.statusCode() == 401 || (response.statusCode() == 403 && scope.isEmpty())) {
             discard(response);
             throw unauthorized();
         }
