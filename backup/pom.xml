@@ -12,6 +12,7 @@
     <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>images</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>runtime</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -3,6 +3,7 @@ package dev.vt.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.BackupException.Problem;
+import dev.vt.backup.s3.S3Client;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs restic commands against one repository. The key is in a file on a tmpfs until the session is closed.
@@ -27,6 +32,10 @@ import java.util.stream.Stream;
 final class ResticSession implements AutoCloseable {
     /** The name prefix of the directories that hold keys. */
     static final String PREFIX = "restic";
+
+    private static final Logger log = LoggerFactory.getLogger(ResticSession.class);
+    private static final S3Client.Timing PROBE_TIMING =
+            new S3Client.Timing(Duration.ofSeconds(10), List.of(Duration.ofMillis(250)));
 
     private final String binary;
     private final Duration commandTimeout;
@@ -126,11 +135,6 @@ final class ResticSession implements AutoCloseable {
         environment.put("RESTIC_REPOSITORY", "s3:" + store.endpoint() + "/" + store.bucket() + "/" + prefix + path);
         options.add("-o");
         options.add("s3.bucket-lookup=" + (store.pathStyle() ? "path" : "dns"));
-        String region = store.region();
-        if (region != null) {
-            options.add("-o");
-            options.add("s3.region=" + region);
-        }
         String keyId = store.accessKeyId();
         String key = store.secretAccessKey();
         if (keyId == null || key == null) {
@@ -138,11 +142,32 @@ final class ResticSession implements AutoCloseable {
         }
         environment.put("AWS_ACCESS_KEY_ID", keyId);
         environment.put("AWS_SECRET_ACCESS_KEY", key);
+        String region = probeBucket(store, prefix + path + "/");
+        if (region != null) {
+            options.add("-o");
+            options.add("s3.region=" + region);
+        }
         String authority = store.ca();
         if (authority != null) {
             options.add("--cacert");
             options.add(secretFile("ca.pem", authority.getBytes(StandardCharsets.US_ASCII))
                     .toString());
+        }
+    }
+
+    /**
+     * Returns the region of the bucket. Restic would create a missing bucket, and does not correct a region that it was
+     * given. Other failures are left to restic, which retries for longer and may trust other CAs.
+     */
+    private @Nullable String probeBucket(BackupStore store, String prefix) {
+        try (S3Client client = new S3Client(store, Clock.systemUTC(), PROBE_TIMING);
+                Cancellation.Registration _ = cancellation.onCancel(client::close)) {
+            return client.probe(prefix);
+        } catch (S3Client.MissingBucketException e) {
+            throw new BackupException(Problem.STORE_UNREACHABLE, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            log.debug("cannot probe the bucket of a backup store store={}", store.name(), e);
+            return store.region();
         }
     }
 

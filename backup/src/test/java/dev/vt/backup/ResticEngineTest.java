@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.BackupException.Problem;
+import dev.vt.backup.s3.MockBucket;
 import dev.vt.images.DurableFiles;
 import dev.vt.runtime.host.HostCommand;
 import java.io.ByteArrayInputStream;
@@ -26,6 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -320,6 +322,30 @@ class ResticEngineTest {
                             repository, TAG, new ByteArrayInputStream(device), device.length, new Cancellation()));
         } finally {
             s3.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SCALEWAY,", "GARAGE, us-east-1"})
+    void aBucketWithObjectLockWorksWithoutItsRegion(MockBucket.Provider provider, @Nullable String region)
+            throws Exception {
+        try (MockBucket bucket = new MockBucket(provider)) {
+            Repository repository = new Repository(bucket.store("backups", region), PATH, KEY.clone());
+            engine.backup(repository, TAG, new ByteArrayInputStream(device), device.length, new Cancellation());
+            ByteArrayOutputStream restored = new ByteArrayOutputStream();
+            engine.restore(repository, TAG, restored, new Cancellation());
+            assertThat(restored.toByteArray()).isEqualTo(device);
+        }
+    }
+
+    @Test
+    void aMissingBucketIsNamedAndNotCreated() throws Exception {
+        try (MockBucket bucket = new MockBucket(MockBucket.Provider.AWS)) {
+            Repository repository = new Repository(bucket.store("bakups", MockBucket.REGION), PATH, KEY.clone());
+            assertThatThrownBy(() -> engine.backup(
+                            repository, TAG, new ByteArrayInputStream(device), device.length, new Cancellation()))
+                    .hasMessageStartingWith("bucket bakups does not exist");
+            assertThat(bucket.requests()).containsExactly("GET /bakups/");
         }
     }
 

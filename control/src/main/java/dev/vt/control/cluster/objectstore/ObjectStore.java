@@ -1,6 +1,7 @@
 package dev.vt.control.cluster.objectstore;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.s3.S3Client;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -1,8 +1,9 @@
 package dev.vt.control.cluster.objectstore;
 
 import dev.vt.api.node.BackupStore;
-import dev.vt.control.cluster.objectstore.S3Client.Body;
-import dev.vt.control.cluster.objectstore.S3Client.RefusedException;
+import dev.vt.backup.s3.S3Body;
+import dev.vt.backup.s3.S3Client;
+import dev.vt.backup.s3.S3Client.RefusedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,43 +48,20 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void put(String key, Path content) throws IOException {
-        try {
-            upload(path(key), content);
-        } catch (RefusedException e) {
-            if (!e.isNoSuchBucket()) {
-                throw e;
-            }
-            // Like restic, create a missing bucket.
-            createBucket();
-            upload(path(key), content);
-        }
-    }
-
-    private void createBucket() throws IOException {
-        String region = client.region();
-        client.send(
-                "PUT",
-                "",
-                region.equals(S3Client.DEFAULT_REGION)
-                        ? Body.NONE
-                        : xml("<CreateBucketConfiguration><LocationConstraint>" + escape(region)
-                                + "</LocationConstraint></CreateBucketConfiguration>"));
-    }
-
-    private void upload(String path, Path content) throws IOException {
+        String path = path(key);
         if (Files.size(content) <= MAX_SINGLE_UPLOAD) {
-            client.send("PUT", path, Body.of(content));
+            client.send("PUT", path, S3Body.of(content));
             return;
         }
-        Element started = parse(client.send("POST", path + "?uploads=", Body.NONE), "InitiateMultipartUploadResult");
+        Element started = parse(client.send("POST", path + "?uploads=", S3Body.NONE), "InitiateMultipartUploadResult");
         String upload = "uploadId=" + encode(text(started, "UploadId"));
         try {
-            Body parts = uploadParts(path, upload, content);
+            S3Body parts = uploadParts(path, upload, content);
             // This request can fail with status 200, which only the root element shows.
             parse(client.send("POST", path + "?" + upload, parts), "CompleteMultipartUploadResult");
         } catch (IOException e) {
             try {
-                client.send("DELETE", path + "?" + upload, Body.NONE);
+                client.send("DELETE", path + "?" + upload, S3Body.NONE);
             } catch (IOException abort) {
                 e.addSuppressed(abort);
             }
@@ -92,14 +70,16 @@ final class S3Store implements ObjectStore {
     }
 
     /** Returns the list of parts that completes the upload. */
-    private Body uploadParts(String path, String upload, Path content) throws IOException {
+    private S3Body uploadParts(String path, String upload, Path content) throws IOException {
         long size = Files.size(content);
         int partBytes = Math.toIntExact(Math.max(MIN_PART_BYTES, Math.ceilDiv(size, MAX_PARTS)));
         StringBuilder parts = new StringBuilder();
         try (InputStream in = Files.newInputStream(content)) {
             for (int number = 1; number <= Math.ceilDiv(size, partBytes); number++) {
                 String etag = client.send(
-                                "PUT", path + "?partNumber=" + number + "&" + upload, Body.of(in.readNBytes(partBytes)))
+                                "PUT",
+                                path + "?partNumber=" + number + "&" + upload,
+                                S3Body.of(in.readNBytes(partBytes)))
                         .headers()
                         .firstValue("ETag")
                         .orElseThrow(() -> new IOException("the store returned no ETag for a part of an upload"));
@@ -124,21 +104,11 @@ final class S3Store implements ObjectStore {
 
     @Override
     public List<Entry> list(String keyPrefix) throws IOException {
-        try {
-            return listPages("list-type=2&prefix=" + encode(prefix + keyPrefix));
-        } catch (RefusedException e) {
-            if (!e.isNoSuchBucket()) {
-                throw e;
-            }
-            return List.of();
-        }
-    }
-
-    private List<Entry> listPages(String query) throws IOException {
+        String query = "list-type=2&prefix=" + encode(prefix + keyPrefix);
         List<Entry> entries = new ArrayList<>();
         String continuation = "";
         for (int page = 0; page < MAX_PAGES; page++) {
-            Element result = parse(client.send("GET", "?" + continuation + query, Body.NONE), "ListBucketResult");
+            Element result = parse(client.send("GET", "?" + continuation + query, S3Body.NONE), "ListBucketResult");
             NodeList contents = result.getElementsByTagName("Contents");
             for (int i = 0; i < contents.getLength(); i++) {
                 entries.add(entry((Element) contents.item(i)));
@@ -168,7 +138,7 @@ final class S3Store implements ObjectStore {
     @Override
     public void delete(String key) throws IOException {
         try {
-            client.send("DELETE", path(key), Body.NONE);
+            client.send("DELETE", path(key), S3Body.NONE);
         } catch (RefusedException e) {
             if (!e.isNotFound()) {
                 throw e;
@@ -199,8 +169,8 @@ final class S3Store implements ObjectStore {
         }
     }
 
-    private static Body xml(String document) {
-        return Body.of(document.getBytes(StandardCharsets.UTF_8));
+    private static S3Body xml(String document) {
+        return S3Body.of(document.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String escape(String text) {

@@ -101,8 +101,9 @@ public final class BackupStores {
                 settings.apply("REGION"),
                 where.group(2),
                 where.group(3),
-                // Use path-style URLs except on AWS: other providers often have no DNS name per bucket.
-                !endpoint.endsWith(".amazonaws.com"),
+                // Use path-style URLs except on AWS: other providers often have no DNS name per bucket. The
+                // wildcard certificate of AWS does not cover a bucket name with dots.
+                !endpoint.endsWith(".amazonaws.com") || where.group(2).contains("."),
                 settings.apply("ACCESS_KEY_ID"),
                 settings.apply("SECRET_ACCESS_KEY"),
                 settings.apply("CA_PEM"));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.s3.S3Client;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,13 +88,19 @@ class S3StoreTest {
     }
 
     @Test
-    void aMissingBucketIsEmptyAndIsCreatedInItsRegion() throws IOException {
+    void aMissingBucketIsNamedAndNotCreated() throws IOException {
         Response missing = error(404, "NoSuchBucket");
-        script(missing, missing, OK, OK);
-        assertThat(store.list("")).isEmpty();
-        store.put("a", file(3));
-        assertThat(requests.subList(1, 4))
-                .containsExactly("PUT /b/p/a 3 bytes", "PUT /b/ 105 bytes", "PUT /b/p/a 3 bytes");
+        script(missing, missing, missing, missing);
+        Path file = file(3);
+        List<ThrowingCallable> operations = List.of(
+                () -> store.list(""),
+                () -> store.put("a", file),
+                () -> store.get("a", temp.resolve("a")),
+                () -> store.delete("a"));
+        for (ThrowingCallable operation : operations) {
+            assertThatThrownBy(operation).hasMessageStartingWith("bucket b does not exist at http://127.0.0.1:");
+        }
+        assertThat(requests).hasSize(4);
     }
 
     @Test

@@ -15,6 +15,7 @@ class BackupStoresTest {
             "main=dir:/srv/vt-backups",
             "cold-1=s3:https://s3.example.com:9000/vt/prod/1 env_a",
             "aws=s3:https://s3.eu-west-1.amazonaws.com/vt env_a",
+            "dots=s3:https://s3.eu-west-1.amazonaws.com/backups.example.com env_a",
             "open=s3:http://[::1]:9000/vt");
 
     private final BackupStores stores = new BackupStores(() -> LINES, BackupStoresTest::secrets);
@@ -53,6 +54,7 @@ class BackupStoresTest {
         assertThat(open("aws").accessKeyId()).isNull();
         assertThat(open("aws").region()).isEqualTo("eu-west-1");
         assertThat(open("aws").pathStyle()).isFalse();
+        assertThat(open("dots").pathStyle()).isTrue();
         assertThat(open("open").bucket()).isEqualTo("vt");
     }
 }

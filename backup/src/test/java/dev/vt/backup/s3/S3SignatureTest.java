@@ -1,8 +1,7 @@
-package dev.vt.control.cluster.objectstore;
+package dev.vt.backup.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.kernel.Digests;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Map;
@@ -12,13 +11,13 @@ class S3SignatureTest {
     /** The request that lists a bucket in the examples of Amazon's S3 API reference. */
     @Test
     void signsThePublishedExample() {
-        S3Signature signature =
-                new S3Signature("AKIAIOSFODNN7EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", "us-east-1");
+        S3Signature signature = new S3Signature("AKIAIOSFODNN7EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY");
 
         Map<String, String> headers = signature.headers(
+                "us-east-1",
                 "GET",
                 URI.create("https://examplebucket.s3.amazonaws.com/?max-keys=2&prefix=J"),
-                Digests.sha256Hex(new byte[0]),
+                S3Body.NONE,
                 Instant.parse("2013-05-24T00:00:00Z"));
 
         assertThat(headers.get("Authorization"))
