@@ -1,5 +1,6 @@
 package dev.vt.edge;
 
+import dev.vt.edge.handoff.ChallengeFiles;
 import dev.vt.edge.handoff.ProxyOptions;
 import dev.vt.edge.handoff.ProxyReport.RouteLoad;
 import dev.vt.edge.observe.AccessLog;
@@ -89,7 +90,10 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
                 : Optional.empty();
         ConnectionObserver observer =
                 accessLog.<ConnectionObserver>map(each -> each).orElse(metrics);
-        this.relay = new Relay(options.clientLimits() ? standard : standard.withoutClientLimits(), observer);
+        this.relay = new Relay(
+                options.clientLimits() ? standard : standard.withoutClientLimits(),
+                observer,
+                new ChallengeFiles(options.challengeDir().map(Path::toString).orElse(null)));
         this.requestedDrain = new RequestedDrain(relay, options.unreadyTime(), options.drainTime());
         this.http = new HttpSupervisor(relay, new CertificateStore(dataDir, identity.clusterId()), this::proxyOptions);
         this.applier = new TableApplier(identity, relay, new TableStore(dataDir.resolve("tables")), this::tableApplied);

@@ -56,6 +56,7 @@ class HttpRequestsTest {
     @BeforeEach
     void routeToMirror() throws Exception {
         fixture.backends(mirror.port());
+        fixture.certificates(certificates);
     }
 
     @AfterAll
@@ -166,6 +167,41 @@ class HttpRequestsTest {
                         .containsExactly("https://" + HOST + ":" + fixture.httpsPort + "/a?b");
             }
         }
+    }
+
+    @Test
+    void httpsPortAnswersChallengesAndForwardsOtherTokens() throws Exception {
+        fixture.certificates(certificates, new EdgeCertificates.Challenge(HOST, "token", "token.key"));
+        assertThat(fixture.get("/.well-known/acme-challenge/token").body()).isEqualTo("token.key");
+        Message forwarded = fixture.get("/.well-known/acme-challenge/of-the-app");
+        assertThat(forwarded.status()).isEqualTo(200);
+        assertThat(forwarded.body()).isNotEqualTo("token.key");
+    }
+
+    @Test
+    void aHostnameWithoutACertificateServesOnlyItsChallengeOverTls() throws Exception {
+        String path = "/.well-known/acme-challenge/token";
+        fixture.certificates(List.of(), new EdgeCertificates.Challenge(HOST, "token", "token.key"));
+        assertThat(fixture.curl(path, "--insecure")).isEqualTo("token.key");
+        assertThat(fixture.curl("/", "--insecure", "-o", "/dev/null", "-w", "%{http_code}"))
+                .isEqualTo("421");
+
+        fixture.certificates(List.of());
+        assertThat(fixture.curl(path, "--insecure")).contains("unrecognized name");
+    }
+
+    @Test
+    void theNameOfAServerAnswersItsChallengeOverTlsWithoutARoute() throws Exception {
+        Path directory = Files.createDirectories(fixture.dataDir.resolve("challenges"));
+        Files.writeString(directory.resolve("of-the-api"), "of-the-api.key");
+        String path = "/.well-known/acme-challenge/of-the-api";
+        fixture.certificates(List.of());
+        fixture.routes(table -> table.http("rt_c", OTHER, "", fixture.httpsPort, mirror.port()));
+        assertThat(fixture.curl(path, "--insecure")).contains("unrecognized name");
+
+        Path marker = Files.createFile(directory.resolve(HOST + ".host"));
+        assertThat(fixture.curl(path, "--insecure")).isEqualTo("of-the-api.key");
+        Files.delete(marker);
     }
 
     @Test

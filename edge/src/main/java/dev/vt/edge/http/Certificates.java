@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ final class Certificates {
 
     private final Map<String, Loaded> byHostname;
     private final Map<ChallengeKey, String> challenges;
+    private final Set<String> challenged;
     private final List<String> unusable;
 
     private record Loaded(Pem pem, SslContext context) {}
@@ -42,6 +44,8 @@ final class Certificates {
     private Certificates(Map<String, Loaded> byHostname, Map<ChallengeKey, String> challenges, List<String> unusable) {
         this.byHostname = byHostname;
         this.challenges = challenges;
+        this.challenged =
+                challenges.keySet().stream().map(ChallengeKey::hostname).collect(Collectors.toSet());
         this.unusable = unusable;
     }
 
@@ -65,6 +69,10 @@ final class Certificates {
         Map<ChallengeKey, String> answers = new HashMap<>();
         document.challenges()
                 .forEach(each -> answers.put(new ChallengeKey(each.hostname(), each.token()), each.keyAuthorization()));
+        if (answers.keySet().stream().anyMatch(key -> !next.containsKey(key.hostname()))) {
+            // Created here, so that no loop waits for it.
+            PlaceholderCertificate.context();
+        }
         return new Certificates(next, answers, List.copyOf(failed));
     }
 
@@ -93,6 +101,10 @@ final class Certificates {
     boolean shareCertificate(String hostname, String other) {
         SslContext context = context(hostname);
         return context != null && context.equals(context(other));
+    }
+
+    boolean hasChallenge(String hostname) {
+        return challenged.contains(hostname);
     }
 
     @Nullable

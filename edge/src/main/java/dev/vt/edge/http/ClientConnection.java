@@ -79,7 +79,13 @@ final class ClientConnection extends ChannelDuplexHandler {
     }
 
     private boolean startTls() {
-        SslContext context = loop.state().certificates().context(serverName());
+        ProxyState state = loop.state();
+        SslContext context = state.certificates().context(serverName());
+        if (context == null
+                && (state.certificates().hasChallenge(serverName())
+                        || state.challengeFiles().hasChallenge(serverName()))) {
+            context = PlaceholderCertificate.context();
+        }
         if (context == null) {
             return false;
         }

@@ -3,6 +3,7 @@ package dev.vt.edge.http;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.api.edge.EdgeTableChange;
+import dev.vt.edge.handoff.ChallengeFiles;
 import dev.vt.edge.handoff.ProxyOptions;
 import dev.vt.edge.handoff.ProxyReport;
 import dev.vt.edge.handoff.ProxyUpdate;

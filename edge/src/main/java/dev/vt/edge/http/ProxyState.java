@@ -1,5 +1,6 @@
 package dev.vt.edge.http;
 
+import dev.vt.edge.handoff.ChallengeFiles;
 import dev.vt.edge.relay.RelaySettings;
 import dev.vt.edge.table.RoutingTable;
 

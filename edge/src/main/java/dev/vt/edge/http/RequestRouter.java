@@ -45,6 +45,11 @@ final class RequestRouter {
         if (target == null) {
             return new Refuse(null, ProxyError.BAD_REQUEST);
         }
+        // Also over TLS: a CDN in front of the edge may redirect the CA there, or forward every request by HTTPS.
+        String answer = keyAuthorization(target, state);
+        if (answer != null) {
+            return new Answer(target, LocalResponses.challenge(answer));
+        }
         return serverName.isEmpty() ? plain(target, state) : secure(target, port, serverName, state);
     }
 
@@ -78,17 +83,16 @@ final class RequestRouter {
         return hosts.hasNext() ? null : first;
     }
 
-    private static Decision plain(RequestTarget target, ProxyState state) {
-        if (target.path().startsWith(CHALLENGE_PATH)) {
-            String token = target.path().substring(CHALLENGE_PATH.length());
-            String answer = state.certificates().keyAuthorization(target.hostname(), token);
-            if (answer == null) {
-                answer = state.challengeFiles().keyAuthorization(token);
-            }
-            if (answer != null) {
-                return new Answer(target, LocalResponses.challenge(answer));
-            }
+    private static @Nullable String keyAuthorization(RequestTarget target, ProxyState state) {
+        if (!target.path().startsWith(CHALLENGE_PATH)) {
+            return null;
         }
+        String token = target.path().substring(CHALLENGE_PATH.length());
+        String answer = state.certificates().keyAuthorization(target.hostname(), token);
+        return answer != null ? answer : state.challengeFiles().keyAuthorization(token);
+    }
+
+    private static Decision plain(RequestTarget target, ProxyState state) {
         int port = state.table().http().httpsPort(target.hostname());
         if (port == 0) {
             return new Refuse(target, ProxyError.NO_ROUTE);
@@ -103,6 +107,10 @@ final class RequestRouter {
         if (!hostname.equals(serverName)
                 && !(state.certificates().shareCertificate(hostname, serverName)
                         && state.table().http().serves(port, hostname))) {
+            return new Refuse(target, ProxyError.MISDIRECTED);
+        }
+        if (state.certificates().context(hostname) == null) {
+            // The connection has the placeholder certificate, which is only for challenges.
             return new Refuse(target, ProxyError.MISDIRECTED);
         }
         Route route = state.table().http().match(port, hostname, target.routingPath());

@@ -64,7 +64,12 @@ final class TlsContexts {
         if (chain.length == 0) {
             throw new CertificateException("the chain is empty");
         }
-        SslContext context = SslContextBuilder.forServer(privateKey(keyPem, chain[0].getPublicKey()), chain)
+        return create(privateKey(keyPem, chain[0].getPublicKey()), chain);
+    }
+
+    /** The caller must release the context. */
+    static SslContext create(PrivateKey key, X509Certificate... chain) throws GeneralSecurityException, IOException {
+        SslContext context = SslContextBuilder.forServer(key, chain)
                 .sslProvider(SslProvider.OPENSSL_REFCNT)
                 .keyStoreType(KEY_STORE)
                 .trustManager(emptyTrustStore())

@@ -234,7 +234,9 @@ final class Connection {
     void sniffed(String name, @Nullable Route found, int fresh) throws ErrnoException {
         serverName = name;
         sniffed = loop.now() - started;
-        if (found == null && httpRoutes.serves(port, name)) {
+        if (found == null
+                && (httpRoutes.serves(port, name)
+                        || (httpRoutes.hasPort(port) && loop.challenges().hasChallenge(name)))) {
             preface.keep(fresh);
             awaitHttpProxy();
         } else if (found == null) {

@@ -1,5 +1,6 @@
 package dev.vt.edge.relay;
 
+import dev.vt.edge.handoff.ChallengeFiles;
 import dev.vt.edge.table.Endpoint;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.os.ErrnoException;
@@ -44,6 +45,7 @@ final class EventLoop implements Runnable {
     private final ClientLimiter limiter;
     private final AtomicInteger openOnEdge;
     private final ConnectionObserver observer;
+    private final ChallengeFiles challenges;
     private final Poller poller;
     private final StreamSockets sockets = new StreamSockets();
     private final NativeBuffer scratch = new NativeBuffer(Flow.MAX_HELD);
@@ -81,13 +83,15 @@ final class EventLoop implements Runnable {
             ClientLimiter limiter,
             AtomicInteger openOnEdge,
             Queue<InetSocketAddress> suspects,
-            ConnectionObserver observer)
+            ConnectionObserver observer,
+            ChallengeFiles challenges)
             throws ErrnoException {
         this.settings = settings;
         this.tables = tables;
         this.limiter = limiter;
         this.openOnEdge = openOnEdge;
         this.observer = observer;
+        this.challenges = challenges;
         this.poller = new Poller(EVENTS);
         this.suspects = suspects;
         this.hellos = new Deadlines(() -> settings().times().hello().toNanos(), Connection::timedOut);
@@ -371,6 +375,10 @@ final class EventLoop implements Runnable {
 
     ClientLimiter limiter() {
         return limiter;
+    }
+
+    ChallengeFiles challenges() {
+        return challenges;
     }
 
     ConnectionObserver observer() {

@@ -1,5 +1,6 @@
 package dev.vt.edge.relay;
 
+import dev.vt.edge.handoff.ChallengeFiles;
 import dev.vt.edge.table.Endpoint;
 import dev.vt.edge.table.PortTable;
 import dev.vt.edge.table.RoutingTable;
@@ -63,12 +64,17 @@ public final class Relay implements AutoCloseable {
     private volatile RoutingTable table = RoutingTable.EMPTY;
 
     public Relay(RelaySettings settings, ConnectionObserver observer) throws ErrnoException {
+        this(settings, observer, new ChallengeFiles(null));
+    }
+
+    public Relay(RelaySettings settings, ConnectionObserver observer, ChallengeFiles challenges) throws ErrnoException {
         this.local = settings;
         this.settings = settings;
         this.limiter =
                 new ClientLimiter(settings.limits().client(), settings.limits().clientPerSecond());
         for (int i = 0; i < settings.loops(); i++) {
-            EventLoop loop = new EventLoop(() -> this.settings, () -> table, limiter, open, suspects, observer);
+            EventLoop loop =
+                    new EventLoop(() -> this.settings, () -> table, limiter, open, suspects, observer, challenges);
             loops.add(loop);
             threads.add(Thread.ofPlatform().name("edge-loop-" + i).start(loop));
         }
