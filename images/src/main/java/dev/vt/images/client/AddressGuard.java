@@ -6,7 +6,9 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.HexFormat;
 
 /**
  * Restricts the addresses of registry requests, to prevent server-side request forgery: the user who names an image,
@@ -56,7 +58,19 @@ public interface AddressGuard {
             boolean carrierGrade = first == 100 && (bytes[1] & 0xc0) == 64;
             return first == 0 || carrierGrade || first >= 240;
         }
-        // Only 2000::/3 is global. This excludes unique local, IPv4-mapped and NAT64 addresses.
+        // On an IPv6-only host, DNS64 gives an IPv4-only registry an address in 64:ff9b::/96.
+        if (HexFormat.of().formatHex(bytes).startsWith("0064ff9b0000000000000000")) {
+            return isInternalIpv4(Arrays.copyOfRange(bytes, 12, 16));
+        }
+        // Only 2000::/3 is global. This excludes unique local and IPv4-mapped addresses.
         return (bytes[0] & 0xe0) != 0x20;
+    }
+
+    private static boolean isInternalIpv4(byte[] address) {
+        try {
+            return isInternal(InetAddress.getByAddress(address));
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("an IPv4 address has four bytes", e);
+        }
     }
 }

@@ -129,6 +129,10 @@ class RegistryClientTest {
         "fd00::1,true",
         "::ffff:10.0.0.1,true",
         "64:ff9b::a00:1,true",
+        "64:ff9b::7f00:1,true",
+        "64:ff9b::a9fe:1,true",
+        "64:ff9b:1::101:101,true",
+        "64:ff9b::101:101,false",
         "ff02::1,true",
         "2606:4700:4700::1111,false"
     })
