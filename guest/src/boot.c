@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "ack.h"
+#include "clock.h"
 #include "container.h"
 #include "exec.h"
 #include "forward.h"
@@ -538,6 +539,10 @@ static void on_message(const struct json *message) {
             set_clock(number);
         }
         acknowledge(message, valid, valid ? "" : "message_invalid", "");
+    } else if (strcmp(type, "clock_read") == 0) {
+        clock_on_read(message);
+    } else if (strcmp(type, "clock_adjust") == 0) {
+        clock_on_adjust(message, boot.options->machine);
     } else if (strcmp(type, "reseed") == 0) {
         identity_reseed(message);
     } else {
@@ -591,6 +596,7 @@ static void describe(struct buf *hello) {
     buf_json_string(hello, identity()->instance);
     buf_text(hello, ",\"boot_id\":");
     buf_json_string(hello, identity()->boot_id);
+    buf_format(hello, ",\"max_freeze_ms\":%d", FREEZE_MS_MAX);
     buf_format(hello, ",\"configured\":%s,\"template\":%s,\"uptime_ms\":%llu", boot.configured ? "true" : "false",
                identity()->nameless ? "true" : "false", (unsigned long long)uptime_ms());
 }

@@ -7,7 +7,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-enum { FREEZE_MS_MAX = 5000 };
+enum { FREEZE_MS_MAX = 30000 };
 
 // Told once per freeze_begin that returned NULL: whether the file system is frozen now.
 typedef void freeze_done(int64_t message, bool frozen);

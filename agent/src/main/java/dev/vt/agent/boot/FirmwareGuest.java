@@ -19,7 +19,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -122,7 +121,7 @@ final class FirmwareGuest implements GuestChannel {
 
     @Override
     public GuestHello hello() {
-        return new GuestHello(0, 0, "", vmId, bootId, true, false, 0);
+        return new GuestHello(0, 0, "", vmId, bootId, true, false, 0, Duration.ZERO);
     }
 
     /** Presses the power button, which the guest may ignore. The caller kills the VM after the grace period. */
@@ -181,7 +180,7 @@ final class FirmwareGuest implements GuestChannel {
     public void signal(String signal) {}
 
     @Override
-    public void clock(Instant now) {}
+    public void syncClock() {}
 
     @Override
     public void thaw(String fsUuid) {}

@@ -8,7 +8,6 @@ import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -16,18 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a point-in-time copy of a disk that a guest is writing to. The guest gets two seconds to freeze its file
+ * Takes a point-in-time copy of a disk that a guest is writing to. The guest gets a limited time to freeze its file
  * system; if it does not, the copy is only {@code crash} consistent. On pools without reflinks the VM is also paused.
  * A VM that is starting or stopping cannot be paused, so the copy waits for it, and is repeated if the VM starts or stops
  * meanwhile. A container's volume is frozen by the host instead, for the whole copy (ADR 193). Thread-safe.
  */
 public final class ConsistentCopy {
     private static final Logger log = LoggerFactory.getLogger(ConsistentCopy.class);
-    private static final Duration FREEZE_TIMEOUT = Duration.ofSeconds(2);
-    /** The guest thaws automatically after this time. */
-    private static final Duration THAW_AFTER = Duration.ofSeconds(5);
-    /** How long the file system is certain to stay frozen, allowing for clock drift. */
-    private static final Duration CERTAINLY_FROZEN = Duration.ofSeconds(4);
 
     /** The total wait for a VM that cannot be paused yet. Half of a snapshot job's timeout, which leaves time to copy. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(5);
@@ -85,12 +79,11 @@ public final class ConsistentCopy {
             }
             return end(bytes, stayedFrozen);
         }
-        Optional<GuestChannel> frozen = freeze(holder);
-        long frozenAt = System.nanoTime();
+        Optional<Frozen> frozen = freeze(holder);
         try {
-            return end(copy.getAsLong(), frozen.isPresent() && isStillFrozen(frozenAt));
+            return end(copy.getAsLong(), frozen.filter(Frozen::lasts).isPresent());
         } finally {
-            frozen.ifPresent(this::thaw);
+            frozen.map(Frozen::channel).ifPresent(this::thaw);
         }
     }
 
@@ -108,14 +101,14 @@ public final class ConsistentCopy {
         long deadline = System.nanoTime() + MAX_WAIT.toNanos();
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             awaitSettled(holder, deadline);
-            Optional<GuestChannel> frozen = freeze(holder);
+            Optional<Frozen> frozen = freeze(holder);
             try {
-                Optional<JobResult> result = attempt(holder, copy, undo, freezeCoversAll && frozen.isPresent());
+                Optional<JobResult> result = attempt(holder, copy, undo, freezeCoversAll ? frozen : Optional.empty());
                 if (result.isPresent()) {
                     return result.get();
                 }
             } finally {
-                frozen.ifPresent(this::thaw);
+                frozen.map(Frozen::channel).ifPresent(this::thaw);
             }
             log.info("vm did not stay paused for a copy device={} attempt={}", deviceId, attempt);
         }
@@ -140,7 +133,7 @@ public final class ConsistentCopy {
     }
 
     /** Returns empty if the VM started, stopped or could not be paused, so that there is no usable copy. */
-    private Optional<JobResult> attempt(String holder, LongSupplier copy, Runnable undo, boolean frozen)
+    private Optional<JobResult> attempt(String holder, LongSupplier copy, Runnable undo, Optional<Frozen> frozen)
             throws InterruptedException {
         long pausedAt = System.nanoTime();
         Optional<GuestAccess.Pause> pause = guests.pause(holder, maxPause);
@@ -148,7 +141,7 @@ public final class ConsistentCopy {
             return Optional.empty();
         }
         // The guest's thaw timer does not run while the VM is paused.
-        boolean application = frozen && isStillFrozen(pausedAt);
+        boolean application = frozen.filter(Frozen::lasts).isPresent();
         long bytes;
         boolean stayedPaused = false;
         Optional<HostVolumes.Frozen> onHost = Optional.empty();
@@ -162,8 +155,6 @@ public final class ConsistentCopy {
                     .orElseGet(
                             () -> pause.isEmpty() || guests.hostVolumes(holder).isEmpty());
             stayedPaused = (pause.isPresent() ? pause.get().end() : pool.isFree(deviceId)) && stayedFrozen;
-            // The guest's clock was paused too, and would lag further with each copy.
-            guests.channel(holder).ifPresent(channel -> send("clock", () -> channel.clock(Instant.now())));
         }
         Duration took = Duration.ofNanos(System.nanoTime() - pausedAt);
         if (stayedPaused) {
@@ -182,8 +173,11 @@ public final class ConsistentCopy {
         return JobResult.snapshot(application ? "application" : "crash", bytes);
     }
 
-    private static boolean isStillFrozen(long frozenAt) {
-        return System.nanoTime() - frozenAt < CERTAINLY_FROZEN.toNanos();
+    /** @param untilNanos when the guest may thaw it automatically */
+    private record Frozen(GuestChannel channel, long untilNanos) {
+        boolean lasts() {
+            return System.nanoTime() - untilNanos < 0;
+        }
     }
 
     /** Returns empty unless the host has mounted the device for a container. */
@@ -200,36 +194,37 @@ public final class ConsistentCopy {
         }
     }
 
-    /** Returns the guest's channel if its file system is now frozen. */
-    private Optional<GuestChannel> freeze(String holder) throws InterruptedException {
+    /** Returns empty unless the guest's file system is now frozen. */
+    private Optional<Frozen> freeze(String holder) throws InterruptedException {
         Optional<GuestChannel> channel = guests.channel(holder);
-        return channel.isPresent() && freeze(channel.get()) ? channel : Optional.empty();
+        return channel.isPresent() ? freeze(channel.get()) : Optional.empty();
     }
 
-    private boolean freeze(GuestChannel channel) throws InterruptedException {
+    private Optional<Frozen> freeze(GuestChannel channel) throws InterruptedException {
+        Duration thawAfter = channel.hello().maxFreeze();
+        Duration fifth = thawAfter.dividedBy(5);
+        // The guest's thaw timer starts when it receives the request. A fifth of it is left for clock drift.
+        long until = System.nanoTime() + thawAfter.minus(fifth).toNanos();
         try {
-            return channel.freeze(fsUuid, THAW_AFTER, FREEZE_TIMEOUT);
+            return channel.freeze(fsUuid, thawAfter, fifth.multipliedBy(2))
+                    ? Optional.of(new Frozen(channel, until))
+                    : Optional.empty();
         } catch (ChannelException e) {
             log.info("guest did not freeze device={} detail={}", deviceId, e.detail());
             // The freeze may still complete, so undo it.
             thaw(channel);
-            return false;
+            return Optional.empty();
         }
     }
 
     /** If the message is lost, the guest thaws on its timer. */
     private void thaw(GuestChannel channel) {
-        send("thaw", () -> channel.thaw(fsUuid));
-    }
-
-    private void send(String name, Runnable message) {
         // The thread of a cancelled job is interrupted, which would fail the write.
         boolean interrupted = Thread.interrupted();
         try {
-            message.run();
+            channel.thaw(fsUuid);
         } catch (ChannelException e) {
-            log.info(
-                    "could not send a message to the guest message={} device={} detail={}", name, deviceId, e.detail());
+            log.info("could not ask the guest to thaw device={} detail={}", deviceId, e.detail());
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds the channel to an instance's guest, and reopens it in the background with exponential backoff when it is lost.
- * Used by the instance's thread; any thread may call {@link #channel}.
+ * Used by the instance's thread; any thread may call {@link #channel} and {@link #syncClock}.
  */
 final class GuestConnection {
     private static final Logger log = LoggerFactory.getLogger(GuestConnection.class);
@@ -101,6 +101,14 @@ final class GuestConnection {
         state = new State.Up(channel, opener);
         delay = FIRST_DELAY;
         stopSent = false;
+        channel.syncClock();
+    }
+
+    /** Corrects the guest's clock after its VM has resumed. Without a channel, that happens when the next one opens. */
+    void syncClock() {
+        if (state instanceof State.Up(GuestChannel channel, BootJob _)) {
+            channel.syncClock();
+        }
     }
 
     /** Handles a lost channel. Returns false if it was an earlier channel. */

@@ -1,6 +1,5 @@
 package dev.vt.agent.instance;
 
-import dev.vt.runtime.Timeouts;
 import dev.vt.agent.actor.Mailbox;
 import dev.vt.agent.boot.BootJob;
 import dev.vt.agent.boot.BootOutcome;
@@ -8,6 +7,7 @@ import dev.vt.agent.boot.BootOutcome.PlatformFailure;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
+import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.GuestChannel;
@@ -93,6 +93,11 @@ final class InstanceActor {
     /** Returns the guest's channel if it is open. Callers borrow it and must not close it. */
     Optional<GuestChannel> channel() {
         return link.channel();
+    }
+
+    /** Corrects the guest's clock after a pause that the actor did not cause. Any thread may call. */
+    void syncClock() {
+        link.syncClock();
     }
 
     Optional<GuestMetrics> metrics() {
@@ -338,6 +343,7 @@ final class InstanceActor {
             return false;
         }
         driver().resume(id);
+        link.syncClock();
         BootRecord boot = known.requireBoot();
         if (boot.marks().containsKey(ARRIVED) && !boot.marks().containsKey(RESUMED)) {
             boot = boot.marked(RESUMED, now().toEpochMilli());
@@ -461,7 +467,9 @@ final class InstanceActor {
 
     private boolean endTemporaryPause() {
         health.probeNow(now());
-        return temporaryPause.end();
+        boolean resumed = temporaryPause.end();
+        link.syncClock();
+        return resumed;
     }
 
     private boolean onHoldForMigration() {

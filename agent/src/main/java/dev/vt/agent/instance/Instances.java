@@ -285,7 +285,13 @@ public final class Instances {
             throw new VmDriverException(VmDriverException.Kind.TRANSIENT, "migration", "no such VM", null);
         }
         WorkloadSpec spec = running.actor().record().desired().workload();
-        Migration migration = node.host().driver(instanceId, spec).migrateTo(instanceId, peer);
+        Migration migration;
+        try {
+            migration = node.host().driver(instanceId, spec).migrateTo(instanceId, peer);
+        } catch (VmDriverException e) {
+            running.actor().syncClock(); // the guest may have been paused for the switchover
+            throw e;
+        }
         if (!running.actor().holdForMigration()) {
             throw new IllegalStateException("migrated VM is not certain to stay paused on this node: " + instanceId);
         }

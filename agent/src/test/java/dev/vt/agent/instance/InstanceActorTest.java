@@ -99,6 +99,33 @@ class InstanceActorTest extends SimulatedInstances {
         assertThat(timeline.looks() - before).isLessThan(100);
     }
 
+    @Test
+    void theClockIsCorrectedAfterEachKindOfPauseAndAfterAReconnect() throws Exception {
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        advanceUntil(Duration.ofSeconds(1), Phase.READY);
+        Await.until("read after the boot", () -> host.clockReads(ID) > 0);
+
+        GuestAccess.Pause copying = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
+        awaitClockReadAfter(copying::end);
+
+        instances.desire(Workloads.of(ID).desired(2, DesiredState.PAUSED));
+        awaitPhase(Phase.PAUSED);
+        awaitClockReadAfter(() -> instances.desire(Workloads.of(ID).running(3)));
+
+        awaitClockReadAfter(this::replaceAgent);
+    }
+
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    private void awaitClockReadAfter(Step step) throws Exception {
+        int before = host.clockReads(ID);
+        step.run();
+        Await.until("the clock is read again", () -> host.clockReads(ID) > before);
+    }
+
     private VmState.Phase vmPhase() {
         return new SimDriver(host).state(ID).phase();
     }

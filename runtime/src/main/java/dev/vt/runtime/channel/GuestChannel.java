@@ -3,7 +3,6 @@ package dev.vt.runtime.channel;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.SavedGuest;
 import java.time.Duration;
-import java.time.Instant;
 
 /**
  * The control channel of one VM, opened and closed by the VM's owner. Thread-safe. It reads and writes on its own
@@ -76,15 +75,18 @@ public interface GuestChannel extends AutoCloseable {
      */
     void signal(String signal);
 
-    /** Steps the guest's clock, for example after a restore. */
-    void clock(Instant now);
+    /**
+     * Corrects the guest's clock in the background, now and then every minute while the channel is open. Call it again
+     * whenever the VM resumes, because a paused guest's clock stops. A container's clock is the host's and is never set.
+     */
+    void syncClock();
 
     /**
      * Asks init to flush and freeze a volume's file system. It stays frozen until {@link #thaw}, or until init thaws it
      * after {@code thawAfter}.
      *
      * @param fsUuid of a volume in the config, or {@link #KEPT_DISK}
-     * @param thawAfter at most 5 s
+     * @param thawAfter at most {@link GuestHello#maxFreeze}, counted from when init receives the request
      * @param timeout for the reply; the file system may still freeze after a timeout, so thaw it
      * @return whether init froze it
      * @throws ChannelException {@code LOST} if there is no reply

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.SavedGuest;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 record GuestHandshake(
         String instanceId, String bootId, @Nullable SavedGuest restoredFrom) {
     private static final int PROTOCOL = GuestChannel.PROTOCOL;
+    /** The limit of an init that reports none. */
+    private static final long MIN_FREEZE_MS = 5_000;
+
+    private static final long MAX_FREEZE_MS = 30_000;
 
     /** Returns a copy that accepts only the guest's own identity. */
     GuestHandshake named() {
@@ -31,7 +36,8 @@ record GuestHandshake(
                 document.path("boot_id").asText(),
                 document.path("configured").asBoolean(),
                 document.path("template").asBoolean(),
-                document.path("uptime_ms").asLong());
+                document.path("uptime_ms").asLong(),
+                Duration.ofMillis(Math.clamp(document.path("max_freeze_ms").asLong(), MIN_FREEZE_MS, MAX_FREEZE_MS)));
         boolean own =
                 greeted.instanceId().equals(instanceId) && greeted.bootId().equals(bootId);
         boolean unnamed = restoredFrom != null

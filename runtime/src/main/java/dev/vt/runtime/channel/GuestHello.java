@@ -1,5 +1,7 @@
 package dev.vt.runtime.channel;
 
+import java.time.Duration;
+
 /**
  * The HELLO message that init sends after each SYNC.
  *
@@ -11,6 +13,7 @@ package dev.vt.runtime.channel;
  * @param configured whether it has already accepted a config in this boot, in which case none may be sent again
  * @param template whether it is waiting for an identity, because it is a template or was restored from one
  * @param uptimeMs since the guest's kernel started
+ * @param maxFreeze the longest time for which it keeps a file system frozen
  */
 public record GuestHello(
         int protocolMin,
@@ -20,4 +23,5 @@ public record GuestHello(
         String bootId,
         boolean configured,
         boolean template,
-        long uptimeMs) {}
+        long uptimeMs,
+        Duration maxFreeze) {}

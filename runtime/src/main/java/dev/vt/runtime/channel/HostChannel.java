@@ -8,7 +8,7 @@ import dev.vt.runtime.SavedGuest;
 import java.io.ByteArrayOutputStream;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.slf4j.Logger;
@@ -24,9 +24,11 @@ final class HostChannel implements GuestChannel {
     static final Duration PING_PERIOD = Duration.ofSeconds(10);
     private static final int RESEED_BYTES = 64;
     private static final Duration DRAIN = Duration.ofSeconds(10);
+    private static final Duration CLOCK_TIMEOUT = Duration.ofSeconds(30);
 
     private final Link link;
     private final GuestStreams guestStreams;
+    private final GuestClock clock;
     private final String instanceId;
     private final GuestEvents events;
     /** Whether opening has succeeded, after which the end of the channel is reported as an event. */
@@ -37,6 +39,8 @@ final class HostChannel implements GuestChannel {
         this.instanceId = instanceId;
         this.events = events;
         this.guestStreams = new GuestStreams(link, instanceId, events);
+        this.clock = new GuestClock(
+                instanceId, message -> link.messages().request(message, CLOCK_TIMEOUT), InstantSource.system());
     }
 
     static HostChannel open(
@@ -80,7 +84,8 @@ final class HostChannel implements GuestChannel {
         Thread reader = link.start(guestStreams::onOpen);
         String name = "guest-channel-" + instanceId;
         Thread dispatcher = Thread.ofVirtual().name(name + "-dispatcher").start(this::dispatch);
-        Thread.ofVirtual().name(name + "-end").start(() -> reportLost(reader, dispatcher));
+        Thread timekeeper = Thread.ofVirtual().name(name + "-clock").start(() -> clock.run(GuestClock.PERIOD));
+        Thread.ofVirtual().name(name + "-end").start(() -> reportLost(reader, dispatcher, timekeeper));
         try {
             handshake.run();
             link.lock.lock();
@@ -102,7 +107,7 @@ final class HostChannel implements GuestChannel {
     /** The order matters: init accepts no identity before entropy, and no config before an identity. */
     private void identify(RestoredIdentity identity, Duration timeout) throws InterruptedException {
         reseedRandomly();
-        clock(Instant.now());
+        link.messages().post(Json.object().put("type", "clock").put("unix_ms", System.currentTimeMillis()));
         ObjectNode document = Json.object();
         document.put("type", "identity")
                 .put("instance_id", identity.instanceId())
@@ -146,9 +151,10 @@ final class HostChannel implements GuestChannel {
     }
 
     /** Reports the loss of the channel after everything that was received has been delivered. */
-    private void reportLost(Thread reader, Thread dispatcher) {
+    private void reportLost(Thread reader, Thread dispatcher, Thread timekeeper) {
         try {
             reader.join();
+            timekeeper.interrupt();
             dispatcher.join(DRAIN);
             guestStreams.drain(DRAIN);
         } catch (InterruptedException e) {
@@ -198,8 +204,8 @@ final class HostChannel implements GuestChannel {
     }
 
     @Override
-    public void clock(Instant now) {
-        link.messages().post(Json.object().put("type", "clock").put("unix_ms", now.toEpochMilli()));
+    public void syncClock() {
+        clock.request();
     }
 
     @Override

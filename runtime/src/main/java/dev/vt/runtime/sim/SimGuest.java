@@ -58,6 +58,7 @@ final class SimGuest {
     private long nextMessage = 1;
     private int nextStream = 1;
     private int logStream;
+    private int clockReads;
     /** Output is held back until the host accepts the log stream with its start position. */
     private boolean logAccepted;
 
@@ -78,6 +79,10 @@ final class SimGuest {
 
     synchronized void powerOn() {
         script.hello().ifPresent(delay -> time.after(delay, this::enableHello));
+    }
+
+    synchronized int clockReads() {
+        return clockReads;
     }
 
     /** Puts the guest into the paused state of its template. */
@@ -239,6 +244,14 @@ final class SimGuest {
             case "stop" -> onStop();
             case "reseed" -> reseeded = true;
             case "identity" -> onIdentity(document);
+            case "clock_read" -> {
+                clockReads++;
+                sendMessage(Json.object()
+                        .put("type", "ack")
+                        .put("id", document.path("id").asLong())
+                        .put("ok", true)
+                        .put("detail", Long.toString(System.currentTimeMillis())));
+            }
             case "hold" ->
                 sendMessage(Json.object()
                         .put("type", "ack")

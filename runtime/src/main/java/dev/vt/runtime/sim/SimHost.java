@@ -62,6 +62,13 @@ public final class SimHost {
                 .orElse(new byte[0]);
     }
 
+    /** Returns how often the host has read a guest's clock; 0 if there is no such VM. */
+    public int clockReads(String vmId) {
+        return Optional.ofNullable(vms.get(vmId))
+                .map(vm -> vm.guest().clockReads())
+                .orElse(0);
+    }
+
     public int snapshotCount() {
         return snapshots.size();
     }

@@ -227,6 +227,46 @@ final class GuestBootTest {
         }
     }
 
+    @Test
+    void aClockThatIsBehindOrAheadIsCorrected() throws Exception {
+        GuestConfig plain = config("");
+        String script = "for off in -40 3600; do date -s @$(($(date +%s) + off)) > /dev/null;"
+                + " until [ -e /run/next$off ]; do date +%s; sleep 0.1; done; done";
+        GuestConfig asRoot = new GuestConfig(
+                plain.version(),
+                plain.instanceId(),
+                plain.hostname(),
+                new GuestConfig.Process(List.of("sh", "-c", script), "/", Map.of("PATH", "/bin"), 0, 0, List.of()),
+                List.of(),
+                plain.network(),
+                false,
+                plain.scratch(),
+                plain.scratchBytes(),
+                List.of(),
+                plain.stopSignal(),
+                plain.stopGraceMs());
+        try (GuestChannel channel = vm.open(events)) {
+            assertThat(channel.hello().maxFreeze()).isEqualTo(Duration.ofSeconds(30));
+            channel.configure(asRoot, TIMEOUT);
+            for (int offset : new int[] {-40, 3600}) {
+                Await.until(TIMEOUT, () -> isClockOffBy(offset));
+                channel.syncClock();
+                Await.until(Duration.ofSeconds(20), () -> isClockOffBy(0));
+                ExecRequest next =
+                        new ExecRequest(List.of("touch", "/run/next" + offset), false, 0, 0, Map.of(), false);
+                try (ExecSession session = channel.openExec(next, TIMEOUT)) {
+                    session.receive();
+                }
+            }
+        }
+    }
+
+    private boolean isClockOffBy(int seconds) {
+        String line = lastLine();
+        return line.matches("\\d+")
+                && Math.abs(Long.parseLong(line) - System.currentTimeMillis() / 1000 - seconds) <= 2;
+    }
+
     private String lastLine() {
         List<String> lines = events.lines(LogRecord.Stream.STDOUT);
         return lines.size() < 2 ? "" : lines.getLast();

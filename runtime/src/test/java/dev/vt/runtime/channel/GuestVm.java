@@ -33,6 +33,7 @@ final class GuestVm implements AutoCloseable {
             "id",
             "ls",
             "sleep",
+            "date",
             "hostname",
             "stty",
             "awk",
