@@ -35,6 +35,7 @@ paths:
                 policy: { type: [string, "null"], description: "The name of a placement policy." }
                 node_id: { type: [string, "null"], description: "The node for the first placement. It does not pin the VM." }
                 preemptible: { type: boolean, description: "Whether it may be stopped to free memory for a VM of higher priority." }
+                nested_virtualization: { type: boolean, description: "Whether the guest may run VMs of its own. Off by default." }
                 resources: { $ref: "#/components/schemas/VmSize" }
                 labels: { type: object, additionalProperties: { type: string } }
                 protected: { type: boolean }
@@ -67,6 +68,7 @@ paths:
                 name: { type: string, minLength: 1, maxLength: 64 }
                 policy: { type: [string, "null"], description: "The name of a placement policy. Null or an empty name removes it." }
                 preemptible: { type: boolean }
+                nested_virtualization: { type: boolean, description: "Can change only while the VM is stopped." }
                 command: { type: array, maxItems: 64, items: { type: string } }
                 resources: { $ref: "#/components/schemas/VmSize" }
                 labels: { type: object, additionalProperties: { type: [string, "null"] }, description: "A null value removes the label." }
@@ -279,6 +281,7 @@ components:
         protected: { type: boolean, description: "Whether deletion is refused." }
         policy: { type: [string, "null"], description: "The name of its placement policy." }
         preemptible: { type: boolean, description: "Whether it may be stopped to free memory for a VM of higher priority." }
+        nested_virtualization: { type: boolean, description: "Whether the guest may run VMs of its own." }
         preempted_by: { type: [string, "null"], description: "The VM for which it was stopped, until it starts again or moves." }
         requested_node_id: { type: [string, "null"], description: "The node requested for its first placement, until it is placed." }
         desired_state: { enum: [running, paused, stopped] }

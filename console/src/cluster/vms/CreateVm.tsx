@@ -18,6 +18,12 @@ export const COMMAND_FIELD = {
   hint: "One argument per line. By default the image's command runs.",
 } as const;
 
+export const NESTED_FIELD = {
+  label: 'Nested virtualization',
+  type: 'checkbox',
+  hint: "Lets the guest run VMs of its own. This exposes more of the node's kernel to it.",
+} as const;
+
 const MORE_OPTIONS = [
   'node_id',
   'policy',
@@ -27,6 +33,7 @@ const MORE_OPTIONS = [
   'command',
   'firmware',
   'driver',
+  'nested_virtualization',
   'labels',
   'protected',
 ] as const;
@@ -103,6 +110,7 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
           hint: 'One per line; the command reads them from keys.pub.',
         },
         driver: { label: 'Driver', type: 'select', options: [{ value: '', label: 'Any' }, ...drivers] },
+        nested_virtualization: NESTED_FIELD,
         labels: labelsField(),
         protected: { label: 'Protect from deletion', type: 'checkbox' },
       }}
@@ -124,6 +132,7 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
         sizeFlags(values),
         diskImage(values) && ['--firmware', values.firmware, values.ssh_keys && ['--ssh-key', 'keys.pub']],
         values.driver && ['--driver', values.driver],
+        values.nested_virtualization && '--nested',
         labelWords(parsePairs(values.labels)).map((label) => ['--label', label]),
         values.node_id && ['--node', nameOf(nodes, values.node_id)],
         values.policy && ['--policy', values.policy],
@@ -145,6 +154,7 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
           }),
           command: values.command.trim() ? lines(values.command) : undefined,
           driver: values.driver || undefined,
+          nested_virtualization: values.nested_virtualization || undefined,
           resources: parseSize(values),
           labels: values.labels.trim() ? parsePairs(values.labels) : undefined,
           node_id: values.node_id || undefined,

@@ -4,7 +4,7 @@ import { Action } from '../../ui';
 import { choiceField, nameOf, useAvailableNodes } from '../choices';
 import { clusterHref } from '../hrefs';
 import { lines } from '../../lib/format';
-import { COMMAND_FIELD } from './CreateVm';
+import { COMMAND_FIELD, NESTED_FIELD } from './CreateVm';
 import { haField, haFlags, parseHa } from './ha';
 import { obstacle, type Vm } from './lifecycle';
 import { metadataFields, metadataFlags, metadataPatch, protection } from './metadata';
@@ -16,6 +16,7 @@ export function EditVm({ vm }: { vm: Vm }) {
   const [, navigate] = useLocation();
   const placementFields = usePlacementFields(vm);
   const commandText = vm.command.join('\n');
+  const nested = vm.nested_virtualization ?? false;
   const newCommand = (text: string) => (text === commandText ? undefined : lines(text));
   return (
     <Action
@@ -27,6 +28,7 @@ export function EditVm({ vm }: { vm: Vm }) {
         ...placementFields,
         ha: haField(vm.ha),
         ...scheduleFields(vm.backup),
+        nested_virtualization: { ...NESTED_FIELD, initial: nested, hidden: vm.status !== 'stopped' },
         command: {
           ...COMMAND_FIELD,
           initial: commandText,
@@ -46,6 +48,7 @@ export function EditVm({ vm }: { vm: Vm }) {
           values.policy !== (vm.policy ?? '') && (values.policy ? ['--policy', values.policy] : '--no-policy'),
           values.preemptible !== (vm.preemptible ?? false) &&
             (values.preemptible ? '--preemptible' : '--no-preemptible'),
+          values.nested_virtualization !== nested && (nested ? '--no-nested' : '--nested'),
           haFlags(values.ha, vm.ha),
           scheduleFlags(values, vm.backup),
           command && ['--', command],
@@ -57,6 +60,7 @@ export function EditVm({ vm }: { vm: Vm }) {
           command: newCommand(values.command),
           policy: values.policy || null,
           preemptible: values.preemptible,
+          nested_virtualization: values.nested_virtualization === nested ? undefined : !nested,
           ha: parseHa(values.ha, vm.ha),
           backup: parseSchedule(values, vm.backup),
         };

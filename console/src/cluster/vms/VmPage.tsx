@@ -133,6 +133,7 @@ function Overview({ vm }: { vm: Vm }) {
                 </span>
               ),
               Firmware: vm.image.firmware?.toUpperCase(),
+              'Nested virtualization': vm.nested_virtualization && 'On',
               Command: vm.command.length > 0 ? <code>{shellLine(vm.command)}</code> : "The image's command",
               Address: vm.overlay_ipv6 && <span class="mono">{vm.overlay_ipv6}</span>,
               'DNS name': <span class="mono">{`${vm.name}.vm.vt.internal`}</span>,

@@ -36,7 +36,9 @@ public enum Capability {
     /** {@link VmDriver#pressPowerButton}. */
     POWER_BUTTON,
     /** {@link VmSpec.Firmware}: the guest boots its own kernel from its first disk. */
-    FIRMWARE_BOOT;
+    FIRMWARE_BOOT,
+    /** {@link VmSpec#nested}: the guest sees {@code svm} or {@code vmx}. */
+    NESTED_VIRTUALIZATION;
 
     /** Returns the published name, such as {@code full_snapshot}. */
     public String word() {

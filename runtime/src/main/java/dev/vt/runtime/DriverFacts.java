@@ -1,5 +1,6 @@
 package dev.vt.runtime;
 
+import dev.vt.kernel.GuestCpus;
 import dev.vt.kernel.VmmLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param acceleratorReason why a faster accelerator is not used; null if this is the fastest
  * @param unusableReason why the driver cannot run on this host; null if it can
  * @param capabilities published names of {@link Capability}
+ * @param cpus what its guests see; null if it does not migrate running guests between real CPUs
  */
 public record DriverFacts(
         String driver,
@@ -22,9 +24,34 @@ public record DriverFacts(
         @Nullable String unusableReason,
         List<String> capabilities,
         int maxDisks,
-        long overheadBytes) {
+        long overheadBytes,
+        @Nullable GuestCpus cpus) {
     public DriverFacts {
         capabilities = List.copyOf(capabilities);
+    }
+
+    /** Creates the facts of a driver that does not describe its guests' CPUs. */
+    public DriverFacts(
+            String driver,
+            String version,
+            String isolation,
+            String accelerator,
+            @Nullable String acceleratorReason,
+            @Nullable String unusableReason,
+            List<String> capabilities,
+            int maxDisks,
+            long overheadBytes) {
+        this(
+                driver,
+                version,
+                isolation,
+                accelerator,
+                acceleratorReason,
+                unusableReason,
+                capabilities,
+                maxDisks,
+                overheadBytes,
+                null);
     }
 
     /** Returns the host memory that a guest of this size needs, including the driver's overhead. */

@@ -9,4 +9,7 @@ import java.time.Duration;
  * @param total the time from the call to the target's confirmation
  * @param pause the guest's downtime up to that confirmation; it stays paused until the target resumes it
  */
-public record Migration(long bytes, Duration total, Duration pause) {}
+public record Migration(long bytes, Duration total, Duration pause) {
+    /** The {@link VmDriverException#detail} if the target cannot continue the guest. The message gives the cause. */
+    public static final String INCOMPATIBLE = "incompatible_machine";
+}

@@ -39,6 +39,7 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
         json.put("vcpus", spec.vcpus());
         json.put("memory_bytes", spec.memoryBytes());
         json.put("cpu_weight", spec.cpuWeight());
+        json.put("nested", spec.nested());
         ArrayNode disks = json.putArray("disks");
         for (VmSpec.Disk disk : spec.disks()) {
             ObjectNode saved = disks.addObject()
@@ -97,7 +98,8 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
                 json.path("cpu_weight").asInt(),
                 disks,
                 nics,
-                labels);
+                labels,
+                json.path("nested").asBoolean());
         return new SavedVm(
                 spec,
                 json.path("uid").asInt(-1),

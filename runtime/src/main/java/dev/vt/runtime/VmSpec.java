@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param disks in device order: {@code vda} first
  * @param nics in device order: {@code eth0} first; each further one reduces the maximum number of disks by one
  * @param labels stored with the VM and returned by {@link VmDriver#adopt}
+ * @param nested whether the guest may run VMs of its own ({@link Capability#NESTED_VIRTUALIZATION})
  */
 public record VmSpec(
         String id,
@@ -27,7 +28,8 @@ public record VmSpec(
         int cpuWeight,
         List<Disk> disks,
         List<Nic> nics,
-        Map<String, String> labels) {
+        Map<String, String> labels,
+        boolean nested) {
     /**
      * The least memory that a hypervisor gives a machine. The kernel is loaded up to 62 MiB, so a guest of 64 MiB cannot
      * boot. The difference fits in the overhead that is reserved for each VM.
@@ -38,6 +40,20 @@ public record VmSpec(
         disks = List.copyOf(disks);
         nics = List.copyOf(nics);
         labels = Map.copyOf(labels);
+    }
+
+    /** Creates the spec of a VM without nested virtualization. */
+    public VmSpec(
+            String id,
+            String bootId,
+            Boot boot,
+            int vcpus,
+            long memoryBytes,
+            int cpuWeight,
+            List<Disk> disks,
+            List<Nic> nics,
+            Map<String, String> labels) {
+        this(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, false);
     }
 
     /** Creates the spec of a VM that boots a kernel bundle: every instance, and VMs created from an OCI image. */
@@ -72,7 +88,7 @@ public record VmSpec(
     }
 
     public VmSpec withDisks(List<Disk> others) {
-        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels);
+        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels, nested);
     }
 
     /** The boot method of a VM. */

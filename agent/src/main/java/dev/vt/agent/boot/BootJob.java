@@ -291,6 +291,7 @@ public final class BootJob {
         // disks.
         return boot != null
                 && boot.start().equals("snapshot")
+                && !machine.isNested() // standby VMs have the default CPU
                 && spec.network().joined().isEmpty()
                 && spec.resources().disks().isEmpty();
     }

@@ -155,7 +155,13 @@ public final class VmProvisioner {
                 spec.resources().cpuWeight(),
                 disks,
                 nics,
-                labels());
+                labels(),
+                isNested());
+    }
+
+    boolean isNested() {
+        WorkloadSpec.Boot boot = spec.boot();
+        return boot != null && boot.nested();
     }
 
     /** Returns the kernel bundle. The choice is fixed for the boot, even if the default changes. */

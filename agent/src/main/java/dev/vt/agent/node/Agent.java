@@ -478,7 +478,7 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public Heartbeat heartbeat() {
-            ObjectNode observed = observations.json(inventory());
+            ObjectNode observed = observations.json(inventory(), drivers.facts());
             membership.missingAddress().ifPresent(missing -> observed.set(MissingAddress.FIELD, Json.toTree(missing)));
             return membership
                     .describe(Heartbeat.newBuilder())

@@ -18,7 +18,9 @@ import dev.vt.api.node.Inventory;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.identity.MemberCredentials;
 import dev.vt.kernel.DiskUsage;
+import dev.vt.kernel.GuestCpus;
 import dev.vt.kernel.Json;
+import dev.vt.runtime.DriverFacts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +48,7 @@ record ObservedState(
         NodeConditions conditions) {
     private static final Logger log = LoggerFactory.getLogger(ObservedState.class);
 
-    ObjectNode json(Inventory inventory) {
+    ObjectNode json(Inventory inventory, List<DriverFacts> drivers) {
         ObjectNode json = Json.object();
         addInstances(json.putArray("instances"));
         HostUsage.read().ifPresent(host -> json.set("host", Json.toTree(host)));
@@ -63,6 +65,10 @@ record ObservedState(
             pools.putObject(pool.name()).put("free_bytes", pool.facts().freeBytes());
         }
         json.set("inventory", Json.toTree(inventory));
+        ObjectNode cpus = json.putObject(GuestCpus.OBSERVED);
+        for (DriverFacts driver : drivers) {
+            Optional.ofNullable(driver.cpus()).ifPresent(offered -> cpus.set(driver.driver(), Json.toTree(offered)));
+        }
         return json;
     }
 

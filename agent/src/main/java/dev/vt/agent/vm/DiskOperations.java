@@ -281,7 +281,9 @@ final class DiskOperations {
                 return side.run(peer);
             } catch (VmDriverException | BootException | IllegalStateException e) {
                 log.warn("live migration failed operation={}", operation.operationId(), e);
-                return JobResult.failed("migration_failed", "");
+                boolean explained = e instanceof VmDriverException refused
+                        && refused.detail().equals(Migration.INCOMPATIBLE);
+                return JobResult.failed("migration_failed", explained ? String.valueOf(e.getMessage()) : "");
             } catch (IOException e) {
                 if (cancellation.isCancelled() || tries == MAX_ATTEMPTS) {
                     log.warn("disk transfer failed operation={}", operation.operationId(), e);

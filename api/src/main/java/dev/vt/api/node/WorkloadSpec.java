@@ -324,6 +324,7 @@ public record WorkloadSpec(
      * @param firmware {@code bios} or {@code uefi} if the image contains a bootable disk with its own kernel; absent
      *     for a root file system
      * @param sshKeys the public keys, in OpenSSH format, that the system on that disk authorizes
+     * @param nested whether the guest may run VMs of its own; only for standalone VMs
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -332,7 +333,13 @@ public record WorkloadSpec(
             @Nullable String kernelBundle,
             String start,
             @Nullable String firmware,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> sshKeys) {
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> sshKeys,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean nested) {
+        /** The driver capability that {@link #nested} requires. Agents that ignore the setting do not report it. */
+        public static final String NESTED_CAPABILITY = "nested_virtualization";
+
         /** Documents of older servers have no SSH keys. */
         @SuppressWarnings("NullAway")
         public Boot {
@@ -341,7 +348,7 @@ public record WorkloadSpec(
 
         /** Creates the settings for booting a root file system. */
         public Boot(@Nullable String driver, @Nullable String kernelBundle, String start) {
-            this(driver, kernelBundle, start, null, List.of());
+            this(driver, kernelBundle, start, null, List.of(), false);
         }
     }
 }

@@ -150,6 +150,9 @@ final class VmCommands {
                 description = "Node for the first start; the VM can move later (default: the scheduler's choice)")
         private @Nullable String node;
 
+        @Option(names = "--nested", description = "Enable nested virtualization, so that the guest can run VMs")
+        private boolean nested;
+
         @Option(names = "--protect", description = "Protect the VM from deletion")
         private boolean protect;
 
@@ -189,6 +192,9 @@ final class VmCommands {
             placement.addTo(body);
             if (node != null) {
                 body.put("node_id", NodeCli.id(session, node));
+            }
+            if (nested) {
+                body.put("nested_virtualization", true);
             }
             if (firmware != null) {
                 body.put("firmware", firmware);
@@ -303,6 +309,12 @@ final class VmCommands {
         @Mixin
         private VmPlacementOptions.Changes placement;
 
+        @Option(names = "--nested", description = "Enable nested virtualization; the VM must be stopped")
+        private boolean nested;
+
+        @Option(names = "--no-nested", description = "Disable nested virtualization; the VM must be stopped")
+        private boolean noNested;
+
         @Mixin
         private MetadataOptions metadata;
 
@@ -316,6 +328,12 @@ final class VmCommands {
                 body.put("command", command);
             }
             placement.addTo(body);
+            if (nested && noNested) {
+                throw usage("--nested and --no-nested are mutually exclusive");
+            }
+            if (nested || noNested) {
+                body.put("nested_virtualization", nested);
+            }
             if (!size.body().isEmpty()) {
                 body.put("resources", size.body());
             }

@@ -168,7 +168,7 @@ public final class ComputeDomain {
         StateReader state = context.state();
         Mutations mutations = context.mutations();
         Envs envs = apps.envs;
-        VmMoves moves = new VmMoves(state, vms, vmOperations, placement.vms(), diskSpace);
+        VmMoves moves = new VmMoves(state, vms, vmOperations, placement.vms(), diskSpace, fleet.heartbeats);
         return List.of(
                 new PolicyFeature(
                         context,
@@ -187,6 +187,7 @@ public final class ComputeDomain {
                         vmOperations,
                         placement.vms(),
                         diskSpace,
+                        moves,
                         links,
                         apps.images::resolveForOperator,
                         context.clock()),

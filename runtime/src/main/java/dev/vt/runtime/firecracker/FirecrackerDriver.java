@@ -3,6 +3,7 @@ package dev.vt.runtime.firecracker;
 import dev.vt.kernel.VmmLimits;
 import dev.vt.runtime.BaseSnapshot;
 import dev.vt.runtime.ByteChannelPair;
+import dev.vt.runtime.Capability;
 import dev.vt.runtime.DriverFacts;
 import dev.vt.runtime.KernelBundle;
 import dev.vt.runtime.SavedVm;
@@ -142,6 +143,13 @@ public final class FirecrackerDriver implements VmDriver {
                     Kind.UNSUPPORTED,
                     "device",
                     "Firecracker supports at most " + maxVcpus + " vCPUs; use the qemu driver",
+                    null);
+        }
+        if (spec.nested()) {
+            throw new VmDriverException(
+                    Kind.UNSUPPORTED,
+                    Capability.NESTED_VIRTUALIZATION.word(),
+                    "nested virtualization needs the qemu driver",
                     null);
         }
         if (spec.disks().size() > MAX_DISKS

@@ -20,7 +20,7 @@ final class MachineRequests {
     static final int GUEST_CID = 3;
 
     /** Increment this when a change to the requests produces a different machine from the same spec. */
-    private static final int LAYOUT = 1;
+    private static final int LAYOUT = 2;
 
     private static final int MIB_SHIFT = 20;
 
@@ -34,6 +34,7 @@ final class MachineRequests {
                 Json.object()
                         .put("vcpu_count", spec.vcpus())
                         .put("mem_size_mib", Math.max(spec.memoryBytes(), VmSpec.MIN_MACHINE_MEMORY) >> MIB_SHIFT)));
+        calls.add(withoutNesting());
         calls.add(ApiRequest.put(
                 "/boot-source",
                 Json.object()
@@ -61,6 +62,26 @@ final class MachineRequests {
                 "/vsock", Json.object().put("guest_cid", GUEST_CID).put("uds_path", VSOCK)));
         calls.add(ApiRequest.put("/entropy", Json.object()));
         return List.copyOf(calls);
+    }
+
+    /** Returns the CPU template that hides {@code vmx} and {@code svm}. */
+    private static ApiRequest withoutNesting() {
+        ObjectNode template = Json.object();
+        ArrayNode leaves = template.putArray("cpuid_modifiers");
+        clearInEcx(leaves, "0x1", 5);
+        clearInEcx(leaves, "0x80000001", 2);
+        return ApiRequest.put("/cpu-config", template);
+    }
+
+    private static void clearInEcx(ArrayNode leaves, String leaf, int bit) {
+        leaves.addObject()
+                .put("leaf", leaf)
+                .put("subleaf", "0x0")
+                .put("flags", 0)
+                .putArray("modifiers")
+                .addObject()
+                .put("register", "ecx")
+                .put("bitmap", "0b" + "x".repeat(Integer.SIZE - 1 - bit) + "0" + "x".repeat(bit));
     }
 
     /** Returns the requests that load a snapshot with this spec's disks and taps. The VM resumes at {@link #run}. */

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Identifies the host's CPU model. A guest that uses the host CPU can resume only on the same model. */
+/**
+ * Identifies the host's CPU model and the flags that its kernel lists, which a kernel update can change. It is used
+ * where the VMM cannot be asked what the guest sees, and with agents and snapshots that carry no such description.
+ */
 public final class CpuModel {
     private static final List<String> FIELDS = List.of("vendor_id", "cpu family", "model\t", "stepping", "flags");
 

@@ -1,6 +1,8 @@
 package dev.vt.runtime.qemu;
 
 import dev.vt.runtime.VmSpec;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The QEMU accelerator: hardware virtualisation or software emulation. */
 enum Accelerator {
@@ -26,7 +28,12 @@ enum Accelerator {
         return option;
     }
 
-    /** Argument of {@code -cpu}. */
+    /** Returns the argument of {@code -cpu} that hides these features. */
+    String cpu(List<String> hidden) {
+        return cpu() + hidden.stream().map(feature -> "," + feature + "=off").collect(Collectors.joining());
+    }
+
+    /** The CPU model that has every feature of the host. */
     String cpu() {
         return this == KVM ? "host" : "max";
     }

@@ -67,10 +67,10 @@ final class MigrationSource {
     }
 
     /** Migrates the VM. It is left paused on success and running on failure. */
-    Migration send(String machine, MigrationTunnel tunnel) throws IOException, InterruptedException {
+    Migration send(GuestMachine guest, MigrationTunnel tunnel) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         try {
-            tunnel.sendMessage(Json.object().put("machine", machine));
+            tunnel.sendMessage(guest.toJson());
             MigrationTarget.require(tunnel.await(Timeouts.VMM), "ready");
             tunnel.offer(MigrationTunnel.Service.DISKS);
             tunnel.offer(MigrationTunnel.Service.MEMORY);

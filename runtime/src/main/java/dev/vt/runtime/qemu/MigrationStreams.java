@@ -14,10 +14,12 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,10 +84,34 @@ final class MigrationStreams {
         }
     }
 
-    Migration send(QemuVm vm, String machineId, ByteChannelPair target) {
+    /** Like {@link #restore(VmSpec, Accelerator, Machine)}, for a guest that may have run on another machine. */
+    void restore(VmSpec spec, TemplateShape shape, GuestMachine guest, Machine machine) {
+        Optional<String> obstacle = guest.obstacleIn(shape);
+        if (obstacle.isEmpty()) {
+            restore(spec, shape.accelerator(), machine);
+            try {
+                obstacle = guest.obstacleOn(shape.cpuQuery().of(machines.require(spec.id())));
+            } catch (IOException e) {
+                machines.removeMachine(spec.id());
+                throw new VmDriverException(Kind.TRANSIENT, "api", "QEMU did not report its CPU", e);
+            }
+        }
+        if (obstacle.isPresent()) {
+            machines.removeMachine(spec.id());
+            throw new VmDriverException(
+                    Kind.PERMANENT,
+                    "snapshot",
+                    "the snapshot was taken on an incompatible machine: " + obstacle.get(),
+                    null);
+        }
+    }
+
+    Migration send(QemuVm vm, GuestMachine guest, ByteChannelPair target) {
         try (MigrationTunnel tunnel = new MigrationTunnel(
                 target, machines.run(vm.spec().id()), vm.saved().uid())) {
-            return new MigrationSource(vm).send(machineId, tunnel);
+            return new MigrationSource(vm).send(guest, tunnel);
+        } catch (MigrationTarget.IncompatibleException e) {
+            throw incompatible(e);
         } catch (IOException e) {
             throw new VmDriverException(
                     Kind.TRANSIENT, "migration", "the migration failed; the VM keeps running on the source node", e);
@@ -99,11 +125,21 @@ final class MigrationStreams {
         }
     }
 
-    void receive(VmSpec spec, TemplateShape shape, Machine machine, ByteChannelPair source) {
+    private static VmDriverException incompatible(MigrationTarget.IncompatibleException e) {
+        return new VmDriverException(Kind.PERMANENT, Migration.INCOMPATIBLE, String.valueOf(e.getMessage()), e);
+    }
+
+    /** @param machine returns the QEMU to start for the guest that the source describes */
+    void receive(VmSpec spec, TemplateShape shape, Function<GuestMachine, Machine> machine, ByteChannelPair source) {
         try (MigrationTunnel tunnel = new MigrationTunnel(source, machines.run(spec.id()), machines.uid(spec.id()))) {
-            MigrationTarget.expect(tunnel, shape);
-            QemuVm vm = machines.launchUnsealed(spec, shape.accelerator(), machine);
+            GuestMachine guest = GuestMachine.fromJson(tunnel.await(Timeouts.VMM));
+            MigrationTarget.refuse(tunnel, guest.obstacleIn(shape));
+            QemuVm vm = machines.launchUnsealed(spec, shape.accelerator(), machine.apply(guest));
+            MigrationTarget.refuse(tunnel, guest.obstacleOn(shape.cpuQuery().of(vm)));
             new MigrationTarget(vm, tunnel).receive();
+        } catch (MigrationTarget.IncompatibleException e) {
+            machines.removeMachine(spec.id());
+            throw incompatible(e);
         } catch (IOException | HostException e) {
             String output = machines.output(spec.id());
             machines.removeMachine(spec.id());

@@ -3,13 +3,14 @@ package dev.vt.runtime.qemu;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
-import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmState.Phase;
 import java.io.IOException;
+import java.util.Optional;
 
 /** The receiving side of a live migration; see {@link MigrationSource}. */
 final class MigrationTarget {
     private static final int POLL_MS = 2;
+    private static final String OTHER_MACHINE = "other_machine";
 
     private final QemuVm vm;
     private final MigrationTunnel tunnel;
@@ -20,16 +21,30 @@ final class MigrationTarget {
         this.tunnel = tunnel;
     }
 
-    /** Waits for the source's first message, and refuses a VM from an incompatible machine. */
-    static void expect(MigrationTunnel tunnel, TemplateShape shape) throws IOException, InterruptedException {
-        if (!shape.accepts(tunnel.await(Timeouts.VMM).path("machine").asText())) {
-            tunnel.sendMessage(Json.object().put("state", "other_machine"));
-            throw new IOException(
-                    "the source machine is incompatible: its CPU, QEMU major or minor version, memory or devices differ");
+    /** The target's machine cannot continue the guest. The message is for users. */
+    static final class IncompatibleException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        IncompatibleException(String obstacle) {
+            super(obstacle);
+        }
+    }
+
+    /** If there is an obstacle, reports it to the source and throws it. */
+    static void refuse(MigrationTunnel tunnel, Optional<String> obstacle) throws IOException {
+        if (obstacle.isPresent()) {
+            tunnel.sendMessage(Json.object().put("state", OTHER_MACHINE).put("detail", obstacle.get()));
+            throw new IncompatibleException(obstacle.get());
         }
     }
 
     static void require(JsonNode message, String state) throws IOException {
+        if (message.path("state").asText().equals(OTHER_MACHINE)) {
+            throw new IncompatibleException(
+                    message.path("detail")
+                            .asText(
+                                    "the CPU, host kernel or QEMU version differ; the target's agent is too old to report which"));
+        }
         if (!message.path("state").asText().equals(state)) {
             throw new IOException("expected the migration target to report " + state + ", but it reported "
                     + message.path("state").asText());

@@ -150,6 +150,13 @@ final class QemuCommand {
         return List.copyOf(argv);
     }
 
+    /** Returns the command line with a CPU that lacks exactly these features of the host's. */
+    static List<String> hiding(List<String> argv, Accelerator accelerator, List<String> features) {
+        List<String> changed = new ArrayList<>(argv);
+        changed.set(argv.indexOf("-cpu") + 1, accelerator.cpu(features));
+        return List.copyOf(changed);
+    }
+
     /** Returns the name of a disk's block node. */
     static String diskNode(int index) {
         return "disk" + index;
@@ -184,7 +191,7 @@ final class QemuCommand {
                 "-accel",
                 accelerator.option(),
                 "-cpu",
-                accelerator.cpu(),
+                accelerator.cpu(spec.nested() ? List.of() : CpuQuery.NESTING),
                 "-smp",
                 Integer.toString(spec.vcpus()),
                 "-m",

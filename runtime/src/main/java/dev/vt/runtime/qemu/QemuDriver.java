@@ -1,6 +1,7 @@
 package dev.vt.runtime.qemu;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.kernel.GuestCpus;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.BaseSnapshot;
 import dev.vt.runtime.ByteChannelPair;
@@ -199,7 +200,8 @@ public final class QemuDriver implements VmDriver {
         String hash = spec.boot() instanceof VmSpec.Kernel kernel
                 ? bundle(kernel.bundle()).hash()
                 : "";
-        return TemplateShape.of(spec, hash, selfTest.qemuVersion(), selfTest.accelerator(), tscKhz);
+        return TemplateShape.of(
+                spec, hash, selfTest.cpus().of(spec.nested()), selfTest.qemuVersion(), selfTest.accelerator(), tscKhz);
     }
 
     @Override
@@ -269,16 +271,30 @@ public final class QemuDriver implements VmDriver {
     }
 
     /** Uses the version of the VM's own process, which may be older than the installed one. */
-    private String machineId(QemuVm vm) {
+    private GuestMachine describe(QemuVm vm) {
         try {
             JsonNode running = vm.execute("query-version", Json.object()).path("qemu");
             String version =
                     running.path("major").asInt() + "." + running.path("minor").asInt() + "."
                             + running.path("micro").asInt();
-            return shape(vm.spec()).withQemuVersion(version).machineId();
+            TemplateShape shape = shape(vm.spec()).withQemuVersion(version);
+            return new GuestMachine(
+                    shape.machineId(),
+                    new GuestMachine.Details(
+                            version, shape.devicesId(), shape.cpuQuery().of(vm)));
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "api", "QEMU did not report its version", e);
+            throw new VmDriverException(Kind.TRANSIENT, "api", "QEMU did not report its version and CPU", e);
         }
+    }
+
+    GuestCpus offeredCpus(String vmId, Accelerator accelerator) throws IOException {
+        return new CpuQuery(accelerator, tscKhz).offered(machines.require(vmId));
+    }
+
+    /** Returns the command line with the CPU that the guest has had so far. */
+    private List<String> continuing(GuestMachine guest, List<String> argv) {
+        return QemuCommand.hiding(
+                argv, selfTest.accelerator(), guest.hiddenFrom(selfTest.cpus().of(true)));
     }
 
     private Machine restoring(VmSpec spec, Accelerator accelerator, Path state) {
@@ -297,13 +313,11 @@ public final class QemuDriver implements VmDriver {
             command(vm, "stop", Phase.PAUSED);
         }
         try {
-            return SnapshotWriter.write(
-                    vm.spec(),
-                    contents,
-                    name(),
-                    contents == VmSnapshot.Contents.FULL ? machineId(vm) : "",
-                    target,
-                    directory -> streams.save(vmId, stream -> StateFiles.write(directory.resolve(STATE), stream)));
+            GuestMachine guest = contents == VmSnapshot.Contents.FULL ? describe(vm) : new GuestMachine("", null);
+            return SnapshotWriter.write(vm.spec(), contents, name(), guest.id(), target, directory -> {
+                guest.write(directory);
+                streams.save(vmId, stream -> StateFiles.write(directory.resolve(STATE), stream));
+            });
         } finally {
             if (runs && vm.phase() == Phase.PAUSED) {
                 command(vm, "cont", Phase.RUNNING);
@@ -315,20 +329,14 @@ public final class QemuDriver implements VmDriver {
     public void restore(VmSnapshot snapshot, VmSpec spec) {
         requireAbsent(spec);
         if (snapshot.contents() != VmSnapshot.Contents.FULL
-                || !snapshot.driver().equals(name())
-                || !shape(spec).accepts(snapshot.machine())) {
-            throw new VmDriverException(
-                    Kind.PERMANENT,
-                    "snapshot",
-                    "the snapshot was taken on an incompatible machine: its CPU, QEMU major or minor version,"
-                            + " memory or devices differ",
-                    null);
+                || !snapshot.driver().equals(name())) {
+            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot has no memory of a QEMU VM", null);
         }
-        Accelerator accelerator = selfTest.accelerator();
-        streams.restore(
-                spec,
-                accelerator,
-                restoring(spec, accelerator, snapshot.directory().resolve(STATE)));
+        GuestMachine guest = GuestMachine.read(snapshot);
+        List<String> argv = QemuCommand.restore(config.binary(), version(), spec, selfTest.accelerator());
+        Machine machine =
+                new Machine(continuing(guest, argv), snapshot.directory().resolve(STATE), firmware(spec));
+        streams.restore(spec, shape(spec), guest, machine);
     }
 
     @Override
@@ -400,7 +408,7 @@ public final class QemuDriver implements VmDriver {
     public Migration migrateTo(String vmId, ByteChannelPair target) {
         QemuVm vm = machines.require(vmId, Phase.RUNNING);
         requireFirstDisks(vm);
-        return streams.send(vm, machineId(vm), target);
+        return streams.send(vm, describe(vm), target);
     }
 
     @Override
@@ -408,7 +416,8 @@ public final class QemuDriver implements VmDriver {
         requireAbsent(spec);
         Accelerator accelerator = selfTest.accelerator();
         List<String> argv = QemuCommand.incoming(config.binary(), spec, accelerator);
-        streams.receive(spec, shape(spec), new Machine(argv, NOTHING, firmware(spec)), source);
+        streams.receive(
+                spec, shape(spec), guest -> new Machine(continuing(guest, argv), NOTHING, firmware(spec)), source);
     }
 
     @Override

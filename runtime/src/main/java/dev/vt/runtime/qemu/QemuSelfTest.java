@@ -3,6 +3,7 @@ package dev.vt.runtime.qemu;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Digests;
+import dev.vt.kernel.GuestCpus;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.Capability;
 import dev.vt.runtime.DriverFacts;
@@ -22,8 +23,10 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -59,15 +62,28 @@ final class QemuSelfTest {
      * The outcome of the self-test.
      *
      * @param accelerator empty if none works
+     * @param cpus null if no accelerator works
      * @param kvmReason why KVM is not used; empty if it is
      * @param unusableReason why no accelerator works; empty if one does
      */
-    record Result(String version, Optional<Accelerator> accelerator, String kvmReason, String unusableReason) {}
+    record Result(
+            String version,
+            Optional<Accelerator> accelerator,
+            @Nullable GuestCpus cpus,
+            String kvmReason,
+            String unusableReason) {}
 
     /** @throws VmDriverException permanent, {@code device}, if no accelerator works */
     Accelerator accelerator() {
         Result measured = result();
         return measured.accelerator()
+                .orElseThrow(() -> new VmDriverException(Kind.PERMANENT, "device", measured.unusableReason(), null));
+    }
+
+    /** @throws VmDriverException as {@link #accelerator} */
+    GuestCpus cpus() {
+        Result measured = result();
+        return Optional.ofNullable(measured.cpus())
                 .orElseThrow(() -> new VmDriverException(Kind.PERMANENT, "device", measured.unusableReason(), null));
     }
 
@@ -84,13 +100,14 @@ final class QemuSelfTest {
                 measured.accelerator().map(Accelerator::word).orElse("none"),
                 measured.kvmReason().isEmpty() ? null : measured.kvmReason(),
                 measured.unusableReason().isEmpty() ? null : measured.unusableReason(),
-                capabilities(),
+                capabilities(measured.cpus()),
                 QemuCommand.MAX_DISKS,
-                OVERHEAD_BYTES);
+                OVERHEAD_BYTES,
+                measured.cpus());
     }
 
     /** Most capabilities follow from a successful boot. Base snapshots are listed once one has been restored. */
-    private List<String> capabilities() {
+    private List<String> capabilities(@Nullable GuestCpus cpus) {
         Set<Capability> all = EnumSet.of(
                 Capability.PAUSE,
                 Capability.CONSOLE,
@@ -102,6 +119,9 @@ final class QemuSelfTest {
                 Capability.LIVE_MIGRATION);
         if (FirmwareFiles.areInstalled()) {
             all.addAll(List.of(Capability.FIRMWARE_BOOT, Capability.HOT_DISK, Capability.POWER_BUTTON));
+        }
+        if (cpus != null && CpuQuery.NESTING.stream().anyMatch(cpus.nestedFeatures()::contains)) {
+            all.add(Capability.NESTED_VIRTUALIZATION);
         }
         if (driver.hasProvenTemplate()) {
             all.addAll(List.of(Capability.BASE_SNAPSHOT, Capability.STANDBY));
@@ -141,14 +161,16 @@ final class QemuSelfTest {
         try {
             version = version();
         } catch (IOException e) {
-            return new Result("", Optional.empty(), "", "QEMU is not installed: " + config.binary());
+            return new Result("", Optional.empty(), null, "", "QEMU is not installed: " + config.binary());
         }
+        Map<Accelerator, GuestCpus> cpus = new ConcurrentHashMap<>();
         AcceleratorRace.Outcome outcome;
         try {
-            outcome = new AcceleratorRace(this::boot).run(KVM_HEAD_START, config.allowEmulation());
+            outcome = new AcceleratorRace(accelerator -> boot(accelerator, cpus))
+                    .run(KVM_HEAD_START, config.allowEmulation());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new Result(version, Optional.empty(), "", "the self-test was interrupted");
+            return new Result(version, Optional.empty(), null, "", "the self-test was interrupted");
         }
         String unusable = config.allowEmulation()
                 ? "no guest boots: " + outcome.emulationFailure()
@@ -156,21 +178,37 @@ final class QemuSelfTest {
         return new Result(
                 version,
                 outcome.winner(),
+                outcome.winner().map(cpus::get).orElse(null),
                 outcome.kvmFailure(),
                 outcome.winner().isPresent() ? "" : unusable);
     }
 
-    /** @return the failure reason; empty if the guest sent HELLO */
-    private Optional<String> boot(Accelerator accelerator) {
+    /**
+     * @param cpus receives the CPUs that the accelerator offers
+     * @return the failure reason; empty if the guest sent HELLO
+     */
+    private Optional<String> boot(Accelerator accelerator, Map<Accelerator, GuestCpus> cpus) {
         if (accelerator == Accelerator.KVM && !Files.isReadable(Path.of("/dev/kvm"))) {
             return Optional.of("/dev/kvm is missing or not readable");
         }
         String id = ID_PREFIX + accelerator.word();
         String bootId = "boot-" + id;
-        VmSpec spec = new VmSpec(id, bootId, config.bundle(), 1, PROBE_MEMORY, 100, List.of(), List.of(), Map.of());
+        // Nested, so that QEMU reports every feature of the host.
+        VmSpec spec = new VmSpec(
+                id,
+                bootId,
+                new VmSpec.Kernel(config.bundle()),
+                1,
+                PROBE_MEMORY,
+                100,
+                List.of(),
+                List.of(),
+                Map.of(),
+                true);
         long begin = System.nanoTime();
         try {
             driver.create(spec, accelerator);
+            cpus.put(accelerator, driver.offeredCpus(id, accelerator));
             driver.start(id);
             GuestChannel.open(driver.control(id), id, bootId, 1, Timeouts.GUEST, new NoGuestEvents("no_workload"))
                     .close();
@@ -209,12 +247,14 @@ final class QemuSelfTest {
     private Optional<Result> load() {
         try {
             JsonNode saved = Json.parse(Files.readAllBytes(file()));
-            if (!saved.path("key").asText().equals(key(version()))) {
+            Optional<GuestCpus> cpus = GuestCpus.parse(saved.path("cpus"));
+            if (!saved.path("key").asText().equals(key(version())) || cpus.isEmpty()) {
                 return Optional.empty();
             }
             return Optional.of(new Result(
                     saved.path("version").asText(),
                     Optional.of(Accelerator.valueOf(saved.path("accelerator").asText())),
+                    cpus.get(),
                     saved.path("kvm_reason").asText(),
                     ""));
         } catch (IOException | IllegalArgumentException e) {
@@ -228,6 +268,7 @@ final class QemuSelfTest {
             json.put("key", key(measured.version()));
             json.put("version", measured.version());
             json.put("accelerator", measured.accelerator().orElseThrow().name());
+            json.set("cpus", Json.toTree(Objects.requireNonNull(measured.cpus())));
             json.put("kvm_reason", measured.kvmReason());
             Files.write(file(), Json.bytes(json));
         } catch (IOException e) {
@@ -235,10 +276,21 @@ final class QemuSelfTest {
         }
     }
 
-    /** Changes with the host's boot, QEMU and the bundle's content. */
+    /** Changes with the host's boot, QEMU, the bundle's content and KVM's support for nesting. */
     private String key(String version) throws IOException {
         String bundle = Digests.sha256Hex(Files.readAllBytes(config.bundle().resolve("bundle.json")));
-        return ProcessIdentity.currentHostBoot() + "/" + version + "/" + config.allowEmulation() + "/" + bundle;
+        return ProcessIdentity.currentHostBoot() + "/" + version + "/" + config.allowEmulation() + "/" + bundle + "/"
+                + nesting();
+    }
+
+    private static String nesting() throws IOException {
+        for (String module : List.of("kvm_amd", "kvm_intel")) {
+            Path parameter = Path.of("/sys/module", module, "parameters/nested");
+            if (Files.isReadable(parameter)) {
+                return Files.readString(parameter).strip();
+            }
+        }
+        return "";
     }
 
     private Path file() {

@@ -130,7 +130,16 @@ final class QemuTemplates {
             nics.add(new VmSpec.Nic("tap" + nics.size(), "02:00:00:00:00:0" + nics.size(), nic.mtu()));
         }
         return new VmSpec(
-                id, bootId, like.kernel(), like.vcpus(), like.memoryBytes(), LOW_CPU_WEIGHT, List.of(), nics, Map.of());
+                id,
+                bootId,
+                new VmSpec.Kernel(like.kernel()),
+                like.vcpus(),
+                like.memoryBytes(),
+                LOW_CPU_WEIGHT,
+                List.of(),
+                nics,
+                Map.of(),
+                like.nested());
     }
 
     /** Boots a template and saves it once its init is idle. */

@@ -60,7 +60,8 @@ final class SimVm {
                 spec.cpuWeight(),
                 spec.disks(),
                 spec.nics(),
-                spec.labels());
+                spec.labels(),
+                spec.nested());
     }
 
     /** Gives a standby VM its new spec. The guest receives its identity separately. */

@@ -2,6 +2,7 @@ package dev.vt.runtime.firecracker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.KernelBundle;
 import dev.vt.runtime.VmSpec;
@@ -56,6 +57,18 @@ class MachineRequestsTest {
         assertThat(phase).isEqualTo(Phase.PAUSED);
     }
 
+    @Test
+    void guestsSeeNeitherVmxNorSvm() {
+        JsonNode template = MachineRequests.boot(spec(1), "quiet").stream()
+                .filter(call -> call.path().equals("/cpu-config"))
+                .findFirst()
+                .orElseThrow()
+                .body();
+        assertThat(template.findValuesAsText("leaf")).containsExactly("0x1", "0x80000001");
+        assertThat(template.findValuesAsText("bitmap"))
+                .containsExactly("0bxxxxxxxxxxxxxxxxxxxxxxxxxx0xxxxx", "0bxxxxxxxxxxxxxxxxxxxxxxxxxxxxx0xx");
+    }
+
     private static void assertAllowed(ApiTable table, ApiRequest call, Phase phase) {
         assertThat(table.refusal(call.method(), call.path(), call.body(), phase))
                 .as("%s %s", call, call.body())
@@ -76,7 +89,7 @@ class MachineRequestsTest {
         ApiRequest tooMany = MachineRequests.boot(spec(33), "").get(2);
         assertThat(table.refusal("PUT", tooMany.path(), tooMany.body(), Phase.FRESH))
                 .isPresent();
-        ApiRequest drive = MachineRequests.boot(spec(1), "").get(4);
+        ApiRequest drive = MachineRequests.boot(spec(1), "").get(5);
         assertThat(table.refusal("PUT", "/drives/other", drive.body(), Phase.FRESH))
                 .hasValueSatisfying(fault -> assertThat(fault).contains("does not match"));
         ApiRequest load = MachineRequests.restore(spec(1)).get(2);

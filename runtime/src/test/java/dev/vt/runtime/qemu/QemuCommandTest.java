@@ -58,6 +58,15 @@ class QemuCommandTest {
                 .contains("tap,id=net0,fd=10");
     }
 
+    @Test
+    void onlyANestedVmSeesSvmOrVmx() {
+        VmSpec nested = new VmSpec(
+                "vm_1", "boot_1", VmSpec.Firmware.UEFI, 1, 256L << 20, 100, List.of(), List.of(), Map.of(), true);
+        assertThat(QemuCommand.firmware("qemu", nested, Accelerator.KVM)).containsSequence("-cpu", "host");
+        assertThat(QemuCommand.boot("qemu", SPEC, BUNDLE, Accelerator.KVM, OptionalLong.empty()))
+                .containsSequence("-cpu", "host,svm=off,vmx=off");
+    }
+
     /** An untrusted image may name any host file as its backing file. */
     @Test
     void aQcow2ImageIsNeverOnTopOfAnotherFile() {

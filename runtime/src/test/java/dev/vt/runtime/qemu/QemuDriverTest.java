@@ -3,10 +3,14 @@ package dev.vt.runtime.qemu;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vt.runtime.Capability;
+import dev.vt.runtime.Connections;
 import dev.vt.runtime.DriverFacts;
+import dev.vt.runtime.Migration;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverContract;
 import dev.vt.runtime.VmDriverException;
+import dev.vt.runtime.VmSnapshot;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.GuestChannel;
@@ -25,6 +29,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -98,6 +104,97 @@ class QemuDriverTest extends VmDriverContract {
         next.create(second);
         next.destroy(second.id());
         next.close();
+    }
+
+    @Test
+    void aGuestKeepsItsCpuWhenItMovesOrIsRestored() throws Exception {
+        String id = PREFIX + "cpu";
+        VmSpec plain = spec(id, "boot_1");
+        VmSpec nested = new VmSpec(
+                id, "boot_1", plain.boot(), 1, plain.memoryBytes(), 100, List.of(), List.of(), Map.of(), true);
+        try (VmDriver here = newDriver();
+                VmDriver there = newDriverElsewhere()) {
+            try {
+                assertThat(Objects.requireNonNull(here.selfTest().cpus())
+                                .plain()
+                                .features())
+                        .contains("sse2")
+                        .doesNotContain("svm", "vmx");
+                here.create(plain);
+                move(here, there, plain);
+                assertThat(cpuOption(id).contains("svm=off") || cpuOption(id).contains("vmx=off"))
+                        .isEqualTo(here.selfTest().can(Capability.NESTED_VIRTUALIZATION));
+                there.destroy(id);
+
+                // A released agent's guest sees every feature although its spec does not ask for nesting.
+                here.create(nested);
+                move(here, there, plain);
+                assertThat(cpuOption(id)).doesNotContain("=off");
+                VmSnapshot snapshot = there.snapshot(id, VmSnapshot.Contents.FULL, directory.resolve("cpu-snapshot"));
+                there.destroy(id);
+                here.restore(snapshot, plain);
+                assertThat(cpuOption(id)).doesNotContain("=off");
+                here.destroy(id);
+
+                Path description = snapshot.directory().resolve("machine.json");
+                Files.writeString(description, Files.readString(description).replace("\"sse2\"", "\"sse9\""));
+                assertThatThrownBy(() -> here.restore(snapshot, plain))
+                        .hasMessageContaining("lacks the CPU features sse9");
+                assertThat(here.state(id).phase()).isEqualTo(VmState.Phase.ABSENT);
+
+                Files.delete(description); // as a released agent wrote it
+                here.restore(snapshot, plain);
+                assertThat(cpuOption(id)).doesNotContain("=off");
+            } finally {
+                here.destroy(id);
+                there.destroy(id);
+            }
+        }
+    }
+
+    @Test
+    void bothSidesOfARefusedMigrationNameTheCause() throws Exception {
+        String id = PREFIX + "refused";
+        VmSpec larger = new VmSpec(id, "boot_1", BUNDLE, 2, 128L << 20, 100, List.of(), List.of(), Map.of());
+        try (VmDriver here = newDriver();
+                VmDriver there = newDriverElsewhere();
+                Connections connection = Connections.open()) {
+            try {
+                here.create(spec(id, "boot_1"));
+                here.start(id);
+                FutureTask<Void> arrival = new FutureTask<>(() -> there.migrateFrom(larger, connection.far()), null);
+                Thread.ofVirtual().start(arrival);
+                assertThatThrownBy(() -> here.migrateTo(id, connection.near()))
+                        .hasMessageContaining("memory or devices differ")
+                        .isInstanceOfSatisfying(
+                                VmDriverException.class,
+                                e -> assertThat(e.detail()).isEqualTo(Migration.INCOMPATIBLE));
+                assertThatThrownBy(arrival::get).hasMessageContaining("memory or devices differ");
+                assertThat(here.state(id).phase()).isEqualTo(VmState.Phase.RUNNING);
+            } finally {
+                here.destroy(id);
+            }
+        }
+    }
+
+    private static void move(VmDriver from, VmDriver to, VmSpec spec) throws Exception {
+        from.start(spec.id());
+        try (Connections connection = Connections.open()) {
+            FutureTask<Void> arrival = new FutureTask<>(() -> to.migrateFrom(spec, connection.far()), null);
+            Thread.ofVirtual().start(arrival);
+            from.migrateTo(spec.id(), connection.near());
+            arrival.get();
+        }
+        from.destroy(spec.id());
+    }
+
+    private static String cpuOption(String id) throws Exception {
+        List<String> argv = ProcessHandle.allProcesses()
+                .map(process -> List.of(process.info().arguments().orElse(new String[0])))
+                .filter(arguments -> arguments.indexOf("vt-" + id) == 1)
+                .findFirst()
+                .orElseThrow();
+        return argv.get(argv.indexOf("-cpu") + 1);
     }
 
     /** What an attacker who escapes from a guest into QEMU has access to. */

@@ -2,6 +2,7 @@ package dev.vt.runtime.qemu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.kernel.GuestCpu;
 import dev.vt.runtime.VmSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,13 @@ class QemuVersionTest {
     }
 
     private static TemplateShape shape(String version, int vcpus) {
-        return TemplateShape.of(spec(vcpus), "hash", version, Accelerator.TCG, OptionalLong.of(2_000_000));
+        return TemplateShape.of(
+                spec(vcpus),
+                "hash",
+                new GuestCpu("model", List.of()),
+                version,
+                Accelerator.TCG,
+                OptionalLong.of(2_000_000));
     }
 
     @ParameterizedTest

@@ -161,14 +161,15 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                 }
             }
             if (vm != null) {
-                Map<String, String> excluded = vm.excluded();
-                left = keep(
-                        left,
-                        node -> !excluded.containsKey(node.id()),
-                        Reasons.POOL_UNAVAILABLE,
-                        node -> excluded.getOrDefault(node.id(), ""));
+                left = keepUnless(left, vm, Reasons.POOL_UNAVAILABLE);
                 if (left.isEmpty()) {
                     return blocked(Reasons.POOL_UNAVAILABLE, "no candidate can store the VM's data disks");
+                }
+                left = keepUnless(left, vm, Reasons.MIGRATION_INCOMPATIBLE);
+                if (left.isEmpty()) {
+                    return blocked(
+                            Reasons.MIGRATION_INCOMPATIBLE,
+                            "no candidate has a CPU and VMM on which the running VM can continue; it can move once it is stopped");
                 }
             }
             for (LabelTerm term : spec.placement().require()) {
@@ -182,6 +183,18 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                 }
             }
             return accepted(spec, left);
+        }
+
+        private List<Integer> keepUnless(List<Integer> left, PlacementRules.Standalone vm, String reason) {
+            Function<NodeView, Optional<String>> exclusion =
+                    node -> Optional.ofNullable(vm.excluded().get(node.id()))
+                            .filter(found -> found.reason().equals(reason))
+                            .map(PlacementRules.Exclusion::detail);
+            return keep(
+                    left,
+                    node -> exclusion.apply(node).isEmpty(),
+                    reason,
+                    node -> exclusion.apply(node).orElseThrow());
         }
 
         private Candidates homeBlocked(String homeNode) {

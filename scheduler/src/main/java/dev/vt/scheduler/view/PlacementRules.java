@@ -53,15 +53,18 @@ public record PlacementRules(
      * What only a standalone VM has.
      *
      * @param onlyNodeId the only node that may be chosen; null: any
-     * @param excluded by node id, why the node cannot store the VM's data disks
+     * @param excluded by node id, why the node cannot take the VM
      */
     public record Standalone(
-            Map<String, String> labels, @Nullable String onlyNodeId, Map<String, String> excluded) {
+            Map<String, String> labels, @Nullable String onlyNodeId, Map<String, Exclusion> excluded) {
         public Standalone {
             excluded = Map.copyOf(excluded);
             labels = Map.copyOf(labels);
         }
     }
+
+    /** Why one node cannot take a VM, for a cause that only the caller of the planner knows. */
+    public record Exclusion(String reason, String detail) {}
 
     public static PlacementRules ofVm(Policy policy, Standalone vm) {
         return new PlacementRules(List.of(), List.of(), List.of(), List.of(), NONE.spreadBy, policy, vm);

@@ -1,5 +1,6 @@
 package dev.vt.scheduler.vm;
 
+import dev.vt.scheduler.view.PlacementRules.Exclusion;
 import dev.vt.scheduler.view.Policy;
 import dev.vt.scheduler.view.Resident;
 import dev.vt.scheduler.view.Resources;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param driver null: any
  * @param architectures those of its image; empty: any
  * @param onlyNodeId the only node that may be chosen; null: any
- * @param excluded by node id, why the node cannot store the VM's data disks
+ * @param excluded by node id, why the node cannot store the VM's data disks or receive it while it runs
  */
 public record VmDemand(
         String id,
@@ -26,7 +27,7 @@ public record VmDemand(
         List<String> architectures,
         List<String> capabilities,
         @Nullable String onlyNodeId,
-        Map<String, String> excluded) {
+        Map<String, Exclusion> excluded) {
     public VmDemand {
         excluded = Map.copyOf(excluded);
         labels = Map.copyOf(labels);

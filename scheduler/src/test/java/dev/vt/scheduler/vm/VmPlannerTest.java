@@ -6,6 +6,7 @@ import dev.vt.scheduler.placement.Explanation;
 import dev.vt.scheduler.placement.Placement;
 import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
+import dev.vt.scheduler.view.PlacementRules.Exclusion;
 import dev.vt.scheduler.view.Policy;
 import dev.vt.scheduler.view.PolicyRule;
 import dev.vt.scheduler.view.Resident;
@@ -228,7 +229,7 @@ class VmPlannerTest {
                 List.of(),
                 List.of(),
                 null,
-                Map.of("node_a", "the pool is full"));
+                Map.of("node_a", new Exclusion("pool_unavailable", "the pool is full")));
         Explanation found = Clusters.planner(Strategy.MOST_FREE, TWO).explain(vm, Set.of());
         assertThat(nodeOf(found.decision())).isEqualTo("node_b");
         assertThat(found.of("node_a"))

@@ -125,6 +125,9 @@ public final class RestoredVms {
                         Problem.of(ErrorCode.NAME_TAKEN, "another VM is already named " + definition.name())
                                 .withHint("vt orphans adopt " + id + " --name " + definition.name() + "-2"))
                 .append(Vm.encode(id, new VmEvent.Created(definition)));
+        if (Objects.requireNonNull(spec.boot()).nested()) {
+            draft.append(Vm.encode(id, new VmEvent.NestedSet(true)));
+        }
         settle(draft, id, claimPlace(draft, id, nodeId, held.planned()), null, held);
     }
 

@@ -2,6 +2,7 @@ package dev.vt.control.compute.vm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateRow;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param operation the disk operation in progress, if any
  * @param haFencing how its node must be fenced before it restarts elsewhere; null if it is not highly available
  * @param backupSchedule null if it is backed up only on request
+ * @param nested whether its guest may run VMs; copies of the VM do not inherit it
  * @param restoredFrom null if it was never restored from a backup
  */
 public record Vm(
@@ -54,6 +57,7 @@ public record Vm(
         @Nullable VmOperation operation,
         @Nullable Fencing haFencing,
         @Nullable BackupSchedule backupSchedule,
+        boolean nested,
         @Nullable RestoredFrom restoredFrom) {
     /** The backup of a VM's latest restore. */
     public record RestoredFrom(String backupId, Instant dataTime, Instant restoredAt) {}
@@ -102,6 +106,7 @@ public record Vm(
                 operation == null ? null : RecordJson.read(Json.parse(operation), VmOperation.class),
                 row.getString("ha_fencing") == null ? null : JsonColumns.constant(row, "ha_fencing", Fencing.class),
                 JsonColumns.readNullable(row, "backup_schedule", BackupSchedule.class),
+                row.getBoolean("nested"),
                 JsonColumns.readNullable(row, "restored_from", RestoredFrom.class));
     }
 
@@ -128,6 +133,24 @@ public record Vm(
                 .or(() -> Optional.ofNullable(placement().nodeId()))
                 .or(() -> disks.stream().filter(Disk::pinned).map(Disk::nodeId).findFirst())
                 .orElse(null);
+    }
+
+    /** Returns the driver that must run it; null for any. */
+    @Nullable
+    String requiredDriver() {
+        if (place != null) {
+            return place.driver();
+        }
+        // qemu is the only real driver that supports nested virtualization.
+        return definition.driver() == null && nested ? "qemu" : definition.driver();
+    }
+
+    /** Returns the driver capabilities that it requires. */
+    List<String> capabilities() {
+        return Stream.concat(
+                        definition.image().capabilities().stream(),
+                        nested ? Stream.of(WorkloadSpec.Boot.NESTED_CAPABILITY) : Stream.empty())
+                .toList();
     }
 
     public AggregateKey key() {
@@ -223,6 +246,7 @@ public record Vm(
         out.put("name", name());
         describe(out);
         placement.addTo(out);
+        out.put("nested_virtualization", nested);
         out.put("desired_state", desired.word()).put("status", status.word());
         out.put("reason_code", reasonCode).put("detail", detail).put("exit_code", exitCode);
         out.put("status_since", statusSince.toString()).put("run_epoch", runEpoch);

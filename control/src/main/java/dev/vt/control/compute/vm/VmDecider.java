@@ -404,6 +404,7 @@ final class VmDecider {
             case VmEvent.Restored restored -> live;
             case VmEvent.BackupScheduleSet set -> live;
             case VmEvent.HaSet set -> live;
+            case VmEvent.NestedSet set -> live;
             case VmEvent.DesiredStateSet(VmDesired desired, Integer grace) ->
                 live.want(desired, grace == null ? STOP_GRACE_SECONDS : grace, next(live.status(), desired));
             case VmEvent.Placed(VmLocation place, int runEpoch, String reason, String left) ->

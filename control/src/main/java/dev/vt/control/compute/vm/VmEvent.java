@@ -186,6 +186,10 @@ sealed interface VmEvent {
     @EventType("vm.ha_set")
     record HaSet(@Nullable Fencing fencing) implements VmEvent {}
 
+    /** Nested virtualization was turned on or off, from the VM's next start. */
+    @EventType("vm.nested_virtualization_set")
+    record NestedSet(boolean enabled) implements VmEvent {}
+
     @EventType(SNAPSHOT_DELETED)
     record SnapshotDeleted(
             @Ref("id") @Text(min = 4, max = 64) String snapshotId) implements VmEvent {}

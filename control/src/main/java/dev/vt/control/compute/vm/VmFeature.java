@@ -39,20 +39,14 @@ public final class VmFeature implements Feature {
             VmOperations operations,
             VmPlacements placements,
             DiskSpace diskSpace,
+            VmMoves moves,
             NodeLinks links,
             Function<String, ReleaseImage> images,
             Clock clock) {
         VmCopies copies = new VmCopies(placements, diskSpace);
         VmPlacementChanges placing = new VmPlacementChanges(state, placements);
         this.handlers = new VmHandlers(mutations, state, vms, copies, placing, images);
-        this.disks = new VmDiskHandlers(
-                mutations,
-                state,
-                vms,
-                operations,
-                copies,
-                new VmMoves(state, vms, operations, placements, diskSpace),
-                placing);
+        this.disks = new VmDiskHandlers(mutations, state, vms, operations, copies, moves, placing);
         this.templates = new TemplateHandlers(mutations, state, vms, operations, copies);
         this.migrations = new VmMigrations(operations, links);
         this.deadlines = new VmOperationDeadlines(operations, system, clock);

@@ -59,6 +59,7 @@ final class VmHandlers {
             @Nullable String policy,
             @Nullable String nodeId,
             @Nullable Boolean preemptible,
+            @Nullable Boolean nestedVirtualization,
             @Nullable Size resources,
             @Nullable Map<String, String> labels,
             @JsonProperty("protected") @Nullable Boolean isProtected,
@@ -71,6 +72,7 @@ final class VmHandlers {
             @Nullable String name,
             @Nullable String policy,
             @Nullable Boolean preemptible,
+            @Nullable Boolean nestedVirtualization,
             @Nullable List<String> command,
             @Nullable Size resources,
             @Nullable Map<String, @Nullable String> labels,
@@ -206,6 +208,7 @@ final class VmHandlers {
                     draft.expect(Vm.key(id), 0).id("vm", id).resource(id).created();
                     VmState created = Vm.decide(draft, id, new VmState.Absent(), new VmCommand.Create(definition));
                     placing.set(draft, id, VmPlacementSettings.NONE, placement(body));
+                    NestedVirtualization.setOnNew(draft, id, definition.driver(), body.nestedVirtualization());
                     if (Boolean.TRUE.equals(body.start())) {
                         Vm.decide(draft, id, created, new VmCommand.Start());
                         draft.waitFor("vm", id);
@@ -248,6 +251,7 @@ final class VmHandlers {
                     copies.add(draft, id, definition, template, VmOperation.create(operation, templateId), start);
                     protect(draft, id, null, body.backup(), body.ha());
                     placing.setOnCopy(draft, id, definition, template, placement(body), start);
+                    NestedVirtualization.setOnNew(draft, id, template.requiredDriver(), body.nestedVirtualization());
                     draft.change(Change.create("vm", id, definition.name()));
                     Audit.allowed(draft, call, "vms.create", id);
                 },
@@ -337,7 +341,8 @@ final class VmHandlers {
         return changes.update(
                 call, body.name(), vm -> new VmCommand.Update(wanted(vm.definition(), body)), (draft, vm) -> {
                     boolean placed = place(draft, call, vm, body);
-                    return protect(draft, vm.id(), vm, body.backup(), body.ha()) || placed;
+                    boolean nested = NestedVirtualization.change(draft, vm, body.nestedVirtualization());
+                    return protect(draft, vm.id(), vm, body.backup(), body.ha()) || placed || nested;
                 });
     }
 

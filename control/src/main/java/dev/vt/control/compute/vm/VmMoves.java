@@ -2,6 +2,7 @@ package dev.vt.control.compute.vm;
 
 import dev.vt.control.compute.placement.VmPlacements;
 import dev.vt.control.compute.vmdisk.DiskSpace;
+import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.Draft;
@@ -10,7 +11,9 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.scheduler.placement.Explanation;
 import dev.vt.scheduler.placement.Placement;
+import dev.vt.scheduler.view.PlacementRules.Exclusion;
 import dev.vt.scheduler.view.Policy;
+import dev.vt.scheduler.view.Reasons;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.Strategy;
 import dev.vt.scheduler.vm.VmDemand;
@@ -32,13 +35,21 @@ public final class VmMoves {
     private final VmOperations operations;
     private final VmPlacements placements;
     private final DiskSpace diskSpace;
+    private final Heartbeats heartbeats;
 
-    public VmMoves(StateReader state, Vms vms, VmOperations operations, VmPlacements placements, DiskSpace diskSpace) {
+    public VmMoves(
+            StateReader state,
+            Vms vms,
+            VmOperations operations,
+            VmPlacements placements,
+            DiskSpace diskSpace,
+            Heartbeats heartbeats) {
         this.state = state;
         this.vms = vms;
         this.operations = operations;
         this.placements = placements;
         this.diskSpace = diskSpace;
+        this.heartbeats = heartbeats;
     }
 
     /**
@@ -60,6 +71,7 @@ public final class VmMoves {
         Map<String, Node> nodes = state.read(Nodes::all).stream().collect(Collectors.toMap(Node::id, node -> node));
         Map<String, List<MovableVm.Migration>> migrations = operations.latestMigrations();
         Set<String> withSnapshots = operations.vmsWithSnapshots();
+        LiveTargets targets = new LiveTargets(nodes.values(), heartbeats);
         List<MovableVm> all = new ArrayList<>();
         for (Vm vm : vms.all()) {
             VmLocation place = vm.place();
@@ -69,7 +81,7 @@ public final class VmMoves {
                         place.nodeId(),
                         vm.definition().isTemplate(),
                         reservesMemory(vm),
-                        demand(view, vm, place, migratesLive(node, place.driver())),
+                        demand(view, targets, vm, place, migratesLive(node, place.driver())),
                         reserved(vm, place),
                         target(vm),
                         busy(vm),
@@ -81,13 +93,21 @@ public final class VmMoves {
     }
 
     /** @param forMove whether the node must be able to receive the VM while it runs */
-    private VmDemand demand(VmPlacements.View view, Vm vm, VmLocation place, boolean forMove) {
-        List<String> capabilities = new ArrayList<>(vm.definition().image().capabilities());
+    private VmDemand demand(VmPlacements.View view, LiveTargets targets, Vm vm, VmLocation place, boolean forMove) {
+        List<String> capabilities = new ArrayList<>(vm.capabilities());
         if (vm.status() == VmStatus.RUNNING && forMove) {
             capabilities.add(LIVE_MIGRATION);
         }
-        Map<String, String> excluded = new HashMap<>();
-        diskSpace.refusals(vms.disks(vm.id())).forEach((nodeId, problem) -> excluded.put(nodeId, problem.detail()));
+        Map<String, Exclusion> excluded = new HashMap<>();
+        if (vm.status() == VmStatus.RUNNING) {
+            targets.obstacles(place, vm.nested())
+                    .forEach((nodeId, obstacle) ->
+                            excluded.put(nodeId, new Exclusion(Reasons.MIGRATION_INCOMPATIBLE, obstacle.detail())));
+        }
+        diskSpace
+                .refusals(vms.disks(vm.id()))
+                .forEach((nodeId, problem) ->
+                        excluded.put(nodeId, new Exclusion(Reasons.POOL_UNAVAILABLE, problem.detail())));
         excluded.remove(place.nodeId());
         return new VmDemand(
                 vm.id(),
@@ -100,6 +120,10 @@ public final class VmMoves {
                 capabilities,
                 null,
                 excluded);
+    }
+
+    private LiveTargets liveTargets() {
+        return new LiveTargets(state.read(Nodes::all), heartbeats);
     }
 
     /** Returns the target of the VM's running migration. */
@@ -191,7 +215,7 @@ public final class VmMoves {
                             ? view.explain(VmScheduler.wanted(vm, vms.disks(vm.id())))
                             : view.planner()
                                     .without(vm.id(), place.nodeId(), reserved(vm, place))
-                                    .explain(demand(view, vm, place, false), Set.of());
+                                    .explain(demand(view, liveTargets(), vm, place, false), Set.of());
                     Policy policy = view.policies().named(vm.placement().policy());
                     return new Explained(
                             vm, policy, policy.strategyOr(view.planner().strategy()), explanation);
@@ -242,13 +266,24 @@ public final class VmMoves {
                 new Resources(0, reservesMemory(vm) ? size.memoryBytes() : 0, size.diskBytes()),
                 place.driver(),
                 image.architectures(),
-                image.capabilities(),
+                vm.capabilities(),
                 nodeId));
         if (found instanceof Placement.Blocked(String reason, String detail)) {
             draft.refuse(Problem.of(
                             ErrorCode.NODE_NOT_ELIGIBLE,
                             "VM " + vm.name() + " cannot move to " + detail + " (" + reason + ")")
                     .withHint("vt placement explain vm/" + vm.name()));
+        } else if (vm.status() == VmStatus.RUNNING) {
+            LiveTargets.Obstacle obstacle =
+                    liveTargets().obstacles(place, vm.nested()).get(nodeId);
+            if (obstacle != null && obstacle.certain()) {
+                draft.refuse(Problem.of(
+                                ErrorCode.NODE_NOT_ELIGIBLE,
+                                "VM " + vm.name() + " cannot move to " + nodeId + " while it runs: " + obstacle.detail()
+                                        + " (" + Reasons.MIGRATION_INCOMPATIBLE + ")")
+                        .withHint("vt vms stop " + vm.name() + " --wait && vt vms migrate " + vm.name() + " --to "
+                                + nodeId));
+            }
         }
         return true;
     }

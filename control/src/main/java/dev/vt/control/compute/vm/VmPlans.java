@@ -240,7 +240,8 @@ public final class VmPlans {
                         null,
                         "snapshot",
                         definition.image().firmware(),
-                        definition.image().sshKeys()));
+                        definition.image().sshKeys(),
+                        vm.nested()));
     }
 
     private static WorkloadSpec.Image image(VmImage image, String arch) {

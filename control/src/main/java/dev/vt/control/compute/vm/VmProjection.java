@@ -49,6 +49,7 @@ final class VmProjection implements Projection {
                     "template boolean NOT NULL",
                     "backup_schedule text COLLATE \"C\"",
                     "ha_fencing text COLLATE \"C\"",
+                    "nested boolean NOT NULL",
                     "restored_from text COLLATE \"C\"",
                     "operation text COLLATE \"C\"")
             .indexedBy("name")
@@ -62,7 +63,7 @@ final class VmProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 5;
+        return 6;
     }
 
     @Override
@@ -89,6 +90,7 @@ final class VmProjection implements Projection {
             row.put("overhead_bytes", 0L);
             row.put("placement", JsonColumns.text(VmPlacementSettings.NONE));
             row.put("disk_made", false);
+            row.put("nested", false);
             row.put("generation", event.aggregateSeq());
             VMS.insert(tx, event, row);
             return;
@@ -127,6 +129,10 @@ final class VmProjection implements Projection {
             case VmEvent.DiskFreed freed -> {}
             case VmEvent.BackupScheduleSet set -> row.put("backup_schedule", JsonColumns.text(set.schedule()));
             case VmEvent.HaSet(Fencing fencing) -> row.put("ha_fencing", fencing == null ? null : fencing.word());
+            case VmEvent.NestedSet(boolean enabled) -> {
+                row.put("nested", enabled);
+                row.put("generation", event.aggregateSeq());
+            }
             case VmEvent.Restored restored -> {
                 Vm.RestoredFrom from =
                         new Vm.RestoredFrom(restored.backupId(), restored.dataTime(), event.occurredAt());

@@ -123,10 +123,10 @@ final class VmScheduler implements Reconciler {
                 vm.id(),
                 // An existing disk is already reserved.
                 place == null ? all : new Resources(all.cpuMillis(), all.memoryBytes(), 0),
-                place == null ? vm.definition().driver() : place.driver(),
+                vm.requiredDriver(),
                 vm.definition().image().architectures(),
                 Stream.concat(
-                                vm.definition().image().capabilities().stream(),
+                                vm.capabilities().stream(),
                                 disks.isEmpty() ? Stream.empty() : Stream.of(DataDisk.CAPABILITY))
                         .toList(),
                 vm.homeNodeId(disks));
@@ -141,9 +141,9 @@ final class VmScheduler implements Reconciler {
         return new VmPlacements.Wanted(
                 vm.id(),
                 new Resources(runs ? all.cpuMillis() : 0, runs ? all.memoryBytes() : 0, stays ? 0 : all.diskBytes()),
-                place == null ? vm.definition().driver() : place.driver(),
+                vm.requiredDriver(),
                 List.of(restore.from().arch()),
-                Stream.concat(vm.definition().image().capabilities().stream(), Stream.of(VmBackupJob.CAPABILITY))
+                Stream.concat(vm.capabilities().stream(), Stream.of(VmBackupJob.CAPABILITY))
                         .toList(),
                 restore.nodeId());
     }

@@ -9,8 +9,11 @@ import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
+import dev.vt.kernel.GuestCpu;
+import dev.vt.kernel.GuestCpus;
 import dev.vt.kernel.Json;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -81,6 +84,47 @@ class RelocationTest {
             preempts(second.id());
             configures(one);
             placesInstances();
+        }
+    }
+
+    private void reportCpu(TestNode node, String model, String... features) {
+        GuestCpus cpus = new GuestCpus(new GuestCpu(model, List.of(features)), List.of());
+        JsonNode reported = Json.toTree(Map.of("sim", cpus));
+        node.observes(Json.object().set(GuestCpus.OBSERVED, reported).toString());
+        await(
+                "heartbeat",
+                () -> get("/v1/nodes/" + node.id())
+                        .path("observed")
+                        .path(GuestCpus.OBSERVED)
+                        .equals(reported));
+    }
+
+    @Test
+    void aRunningVmMovesOnlyToANodeWithItsCpu() {
+        server.images().put(IMAGE, "db");
+        try (TestNode first = node("first");
+                TestNode second = node("second")) {
+            reportCpu(first, "Milan", "aes", "sse2");
+            String vm = vm("db", 1, "'node_id':'" + first.id() + "'");
+            assertThat(nodeOf(vm)).isEqualTo(first.id());
+
+            reportCpu(second, "Rome", "aes", "sse2");
+            TestReply refused = post("/v1/vms/" + vm + "/migrate", "{'node_id':'" + second.id() + "'}");
+            assertThat(refused.code()).isEqualTo("node_not_eligible");
+            assertThat(refused.json().toString()).contains("the VM runs on the CPU Milan, and the target has Rome");
+
+            reportCpu(second, "Milan", "sse2");
+            assertThat(get("/v1/placement/explain/vms/" + vm).findValuesAsText("detail"))
+                    .contains("the target lacks the CPU features aes");
+            post("/v1/nodes/" + first.id() + "/drain", "{}");
+            await(
+                    "blocked",
+                    () -> get("/v1/nodes/" + first.id() + "/drain-status")
+                            .findValuesAsText("reason_code")
+                            .contains("migration_incompatible"));
+
+            reportCpu(second, "Milan", "aes", "sbpb", "sse2");
+            awaitVm(vm, "node_id", second.id());
         }
     }
 

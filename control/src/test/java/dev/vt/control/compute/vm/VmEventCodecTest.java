@@ -49,6 +49,7 @@ class VmEventCodecTest {
         check(new VmEvent.OperationStarted(VmOperation.migrate("op_1", "node_2"), null, 3600), "migrate");
         check(new VmEvent.Placed(VmSamples.PLACE, 3, "migrate", "node_2"), "migrate");
         check(new VmEvent.DiskFreed("node_2"), "");
+        check(new VmEvent.NestedSet(true), "");
     }
 
     @Test

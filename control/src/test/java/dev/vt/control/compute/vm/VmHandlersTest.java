@@ -100,7 +100,37 @@ class VmHandlersTest {
         assertThat(vm(made.id()).path("image").path("firmware").asText()).isEqualTo("uefi");
         awaitStatus(made.id(), "running");
         assertThat(Objects.requireNonNull(planned(made.id()).spec()).boot())
-                .isEqualTo(new WorkloadSpec.Boot("sim", null, "snapshot", "uefi", List.of(VmSamples.SSH_KEY)));
+                .isEqualTo(new WorkloadSpec.Boot("sim", null, "snapshot", "uefi", List.of(VmSamples.SSH_KEY), false));
+    }
+
+    @Test
+    void nestedVirtualizationIsOffUnlessAskedForAndNeedsANodeThatSupportsIt() {
+        String id = create("ci", 1, true).id();
+        assertThat(awaitStatus(id, "running").path("nested_virtualization").asBoolean(true))
+                .isFalse();
+        ObjectNode enable = Json.object().put("nested_virtualization", true);
+        assertThat(server.operator().patch("/v1/vms/" + id, enable).code()).isEqualTo("vm_must_stop");
+
+        ask(id, "stop");
+        awaitStatus(id, "stopped");
+        assertThat(server.operator()
+                        .patch("/v1/vms/" + id, enable)
+                        .resource()
+                        .path("nested_virtualization")
+                        .asBoolean())
+                .isTrue();
+        await("planned", () -> Json.toTree(planned(id)).at("/spec/boot/nested").asBoolean());
+        ask(id, "start");
+        await("waits", () -> vm(id).path("reason_code").asText().equals("missing:nested_virtualization"));
+
+        ObjectNode body = enable.put("name", "other").put("image", IMAGE).put("driver", "firecracker");
+        assertThat(server.operator().post("/v1/vms", body).code()).isEqualTo("invalid_argument");
+        assertThat(vm(server.operator()
+                                .post("/v1/vms", body.put("driver", "sim"))
+                                .id())
+                        .path("nested_virtualization")
+                        .asBoolean())
+                .isTrue();
     }
 
     @Test
