@@ -77,7 +77,7 @@ check_single_server() {
 
   exhaust "$n" "${spare[@]}"
   kill -9 "$(head -n 1 "$home/$n/postgres/data/postmaster.pid")" || true
-  refused server_disk_full org "$n" refused
+  refused "the disk of $home/$n is full" org "$n" refused
 
   free_space "$n"
   until_true "server $n accepts writes again" writes_again "$n"
