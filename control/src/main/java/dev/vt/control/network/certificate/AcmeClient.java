@@ -16,6 +16,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,12 +49,27 @@ final class AcmeClient implements AutoCloseable {
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration FIRST_POLL = Duration.ofMillis(250);
     private static final Duration MAX_POLL = Duration.ofSeconds(4);
+    /** No limit of Let's Encrypt lasts longer, and a wrong header must not block a name for good. */
+    private static final Duration MAX_RETRY_AFTER = Duration.ofDays(7);
+
     private static final Set<Status> IN_PROGRESS = Set.of(Status.PENDING, Status.PROCESSING);
 
     /** Publishes the response to a challenge, and returns when the CA can fetch it. */
     @FunctionalInterface
     interface Responder {
         void publish(ChallengePublished challenge) throws IssuanceException, InterruptedException;
+    }
+
+    /** Counts one order against the CA's limits. */
+    interface Meter {
+        /** Called before the certificate is requested, so that it counts even if this server fails before it arrives. */
+        void charge() throws IssuanceException;
+
+        /** The CA has stated that it issued no certificate. */
+        void refund();
+
+        /** The CA has answered {@code rateLimited}. */
+        void refusedUntil(Instant until);
     }
 
     private final AcmeSection config;
@@ -72,7 +88,7 @@ final class AcmeClient implements AutoCloseable {
     }
 
     /** Orders a certificate for the hostname, with a new key. */
-    Identity order(String hostname, Responder responder) throws IssuanceException, InterruptedException {
+    Identity order(String hostname, Responder responder, Meter meter) throws IssuanceException, InterruptedException {
         try {
             Order order = login().newOrder().domain(hostname).create();
             for (Authorization authorization : order.getAuthorizations()) {
@@ -83,8 +99,7 @@ final class AcmeClient implements AutoCloseable {
             KeyPair key = CertificateKeys.generate();
             order.fetch();
             if (settled(order) == Status.READY) {
-                order.execute(key);
-                order.fetch();
+                finalizeOrder(order, key, meter);
             }
             if (settled(order) != Status.VALID) {
                 throw new IssuanceException(
@@ -96,11 +111,26 @@ final class AcmeClient implements AutoCloseable {
             }
             return new Identity(key.getPrivate(), chain);
         } catch (AcmeLazyLoadingException e) {
-            throw failure(Objects.requireNonNullElse(e.getCause(), e));
+            throw failure(Objects.requireNonNullElse(e.getCause(), e), meter);
         } catch (AcmeException | RuntimeException e) {
             // acme4j reports malformed responses with unchecked exceptions. Without a recorded failure there would be
             // no backoff.
-            throw failure(e);
+            throw failure(e, meter);
+        }
+    }
+
+    private static void finalizeOrder(Order order, KeyPair key, Meter meter)
+            throws AcmeException, IssuanceException, InterruptedException {
+        meter.charge();
+        try {
+            order.execute(key);
+        } catch (AcmeServerException refused) {
+            meter.refund();
+            throw refused;
+        }
+        order.fetch();
+        if (settled(order) == Status.INVALID) {
+            meter.refund();
         }
     }
 
@@ -171,22 +201,24 @@ final class AcmeClient implements AutoCloseable {
                 throw new IssuanceException(
                         Reason.CA_REJECTED,
                         "the CA did not finish within " + POLL_TIMEOUT.toSeconds() + " s",
-                        retryAfter.orElse(null),
+                        retryAfter.map(AcmeClient::bounded).orElse(null),
                         null);
             }
         }
         return resource.getStatus();
     }
 
-    private IssuanceException failure(Throwable cause) {
+    private IssuanceException failure(Throwable cause, Meter meter) {
         String directory = "the ACME directory " + config.directory();
         return switch (cause) {
-            case AcmeRateLimitedException limited ->
-                new IssuanceException(
-                        Reason.RATE_LIMITED,
-                        "the CA's rate limit is reached: " + limited.getMessage(),
-                        limited.getRetryAfter().orElse(null),
-                        cause);
+            case AcmeRateLimitedException limited -> {
+                Instant until = limited.getRetryAfter().map(AcmeClient::bounded).orElse(null);
+                if (until != null) {
+                    meter.refusedUntil(until);
+                }
+                yield new IssuanceException(
+                        Reason.RATE_LIMITED, "the CA's rate limit is reached: " + limited.getMessage(), until, cause);
+            }
             case AcmeServerException refused ->
                 new IssuanceException(
                         refused.getType().toString().matches(".*:(serverInternal|badNonce)")
@@ -217,6 +249,12 @@ final class AcmeClient implements AutoCloseable {
                         null,
                         cause);
         };
+    }
+
+    /** Also rounds up to whole seconds, the precision of a backoff. */
+    private static Instant bounded(Instant retryAfter) {
+        Instant max = Instant.now().plus(MAX_RETRY_AFTER);
+        return (retryAfter.isAfter(max) ? max : retryAfter).plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
     }
 
     private static String explained(Optional<Problem> problem) {

@@ -13,10 +13,12 @@ import dev.vt.control.network.certificate.CertificateEvent.ChallengePublished;
 import dev.vt.control.network.certificate.CertificateEvent.Reason;
 import dev.vt.control.network.certificate.CertificateEvent.Source;
 import dev.vt.control.network.certificate.EdgeDelivery.Recipient;
+import dev.vt.eventlog.Actor;
 import java.security.KeyPair;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -29,9 +31,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Orders the certificates that are due, a few at a time, each on a virtual thread. An order that a failover interrupts starts again. */
+/**
+ * Orders the certificates that are due, a few at a time, each on a virtual thread. An order that a failover interrupts
+ * starts again. A hostname that returns to its org gets its retained certificate instead.
+ */
 final class AcmeReconciler implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(AcmeReconciler.class);
+    private static final String NAME = "acme";
     private static final int MAX_ORDERS = 8;
     private static final Duration EDGE_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration EDGE_POLL = Duration.ofMillis(100);
@@ -42,6 +48,7 @@ final class AcmeReconciler implements Reconciler {
     private final Supplier<Issuer.Policy> policies;
     private final EdgePresence presence;
     private final Clock clock;
+    private final AcmeLedger ledger;
 
     AcmeReconciler(
             StateReader state,
@@ -56,11 +63,12 @@ final class AcmeReconciler implements Reconciler {
         this.policies = policies;
         this.presence = presence;
         this.clock = clock;
+        this.ledger = new AcmeLedger(state, system, Actor.system(NAME));
     }
 
     @Override
     public String name() {
-        return "acme";
+        return NAME;
     }
 
     @Override
@@ -82,42 +90,70 @@ final class AcmeReconciler implements Reconciler {
             return ReconcileReport.NOTHING;
         }
         Issuer.Policy policy = policies.get();
-        Instant now = clock.instant();
-        List<Certificate> due = all.stream()
-                .filter(each -> policy.issuer(each.hostname()) instanceof Issuer.Acme acme
-                        && CertificatePlanner.isDue(each.state(), acme, now))
-                // Without an edge that answers, validation could only fail and count against the CA's limits.
-                .filter(each -> recipients(each).stream().anyMatch(Recipient::bound))
-                .sorted(Comparator.comparing(each -> each.row().updatedAt()))
-                .limit(MAX_ORDERS)
+        List<SystemMutations.Outcome> reused = all.stream()
+                .filter(each -> each.state().current() == null && policy.issuer(each.hostname()) instanceof Issuer.Acme)
+                .map(each -> reuse(each, policy.acme().directory()))
+                .filter(outcome -> !(outcome instanceof SystemMutations.Outcome.Unchanged))
                 .toList();
+        if (!reused.isEmpty()) {
+            return ReconcileReport.of(all.size(), reused);
+        }
+        List<Certificate> due = due(all, policy);
         Optional<KeyPair> account = due.isEmpty() ? Optional.empty() : vault.accountKey(state, system);
         if (account.isEmpty()) {
             return ReconcileReport.of(all.size(), 0);
         }
-        Issuer.Acme acme = new Issuer.Acme(policy.acme());
         try (AcmeClient client = new AcmeClient(policy.acme(), account.get());
                 ExecutorService orders = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<SystemMutations.Outcome>> running = due.stream()
-                    .map(certificate -> CompletableFuture.supplyAsync(() -> attempt(client, acme, certificate), orders))
+                    .map(certificate ->
+                            CompletableFuture.supplyAsync(() -> attempt(client, policy, certificate), orders))
                     .toList();
             return ReconcileReport.of(
                     all.size(), running.stream().map(CompletableFuture::join).toList());
         }
     }
 
-    private SystemMutations.Outcome attempt(AcmeClient client, Issuer.Acme acme, Certificate certificate) {
+    private SystemMutations.Outcome reuse(Certificate certificate, String directory) {
+        return vault.hasRetained(state, certificate, directory)
+                ? whileManaged(certificate, (draft, fresh) -> vault.reuse(draft, state, fresh, directory))
+                : new SystemMutations.Outcome.Unchanged();
+    }
+
+    /** Those that have waited longest, and no more than the CA's limits allow together. */
+    private List<Certificate> due(List<Certificate> all, Issuer.Policy policy) {
+        Instant now = clock.instant();
+        AcmeLimits limits = policy.limits();
+        List<Certificate> due = new ArrayList<>();
+        for (Certificate each : all.stream()
+                .filter(each -> policy.issuer(each.hostname()) instanceof Issuer.Acme)
+                .sorted(Comparator.comparing(each -> each.row().updatedAt()))
+                .toList()) {
+            Issuer.Acme acme = new Issuer.Acme(each.hostname(), limits);
+            // Without an edge that answers, validation could only fail and count against the CA's limits.
+            if (due.size() < MAX_ORDERS
+                    && CertificatePlanner.isDue(each.state(), acme, now)
+                    && recipients(each).stream().anyMatch(Recipient::bound)) {
+                due.add(each);
+                limits = limits.charged(each.hostname(), acme.isRenewal(each.state()), now);
+            }
+        }
+        return due;
+    }
+
+    private SystemMutations.Outcome attempt(AcmeClient client, Issuer.Policy policy, Certificate certificate) {
+        Issuer.Acme acme = new Issuer.Acme(certificate.hostname(), policy.limits());
         try {
-            Identity issued = client.order(certificate.hostname(), challenge -> publish(certificate, challenge));
+            Identity issued = client.order(
+                    certificate.hostname(),
+                    challenge -> publish(certificate, challenge),
+                    ledger.meter(acme.config(), certificate.hostname(), acme.isRenewal(certificate.state())));
             if (!issued.chain().getFirst().getNotAfter().toInstant().isAfter(clock.instant())) {
                 throw new IssuanceException(
                         Reason.CA_REJECTED,
                         "the CA returned an expired certificate; check the clocks of the server and the CA");
             }
-            return whileManaged(
-                    certificate,
-                    (draft, fresh) -> vault.store(
-                            draft, fresh, issued, Source.ACME, acme.config().directory()));
+            return store(certificate, issued, acme.config().directory());
         } catch (IssuanceException e) {
             log.warn(
                     "certificate not issued hostname={} reason={} detail={}",
@@ -138,6 +174,17 @@ final class AcmeReconciler implements Reconciler {
             Thread.currentThread().interrupt();
             return new SystemMutations.Outcome.Unchanged();
         }
+    }
+
+    /** If the route was deleted or a certificate uploaded during the order, the new one is retained for later. */
+    private SystemMutations.Outcome store(Certificate certificate, Identity issued, String directory) {
+        return system.asSystem(
+                name(),
+                draft -> state.read(handle -> Certificate.find(handle, certificate.id()))
+                        .filter(fresh -> fresh.state().managed())
+                        .ifPresentOrElse(
+                                fresh -> vault.store(draft, fresh, issued, Source.ACME, directory),
+                                () -> vault.retain(draft, certificate, issued, directory)));
     }
 
     /**

@@ -4,11 +4,9 @@ import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.cluster.metric.ServerMetrics.Reading;
-import dev.vt.control.cluster.store.DataDir;
 import dev.vt.control.crypto.ca.CertificateAuthority;
 import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
 import dev.vt.control.crypto.ca.ServerTls;
-import dev.vt.control.network.certificate.CertificateEvent.Reason;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
@@ -18,16 +16,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,33 +36,32 @@ import org.slf4j.LoggerFactory;
 public final class ApiCertificate implements AutoCloseable {
     /** In the data directory: the chain and key from ACME. */
     public static final String STORED_FILE = "api-certificate.pem";
-    /** In the data directory: why the last order failed. */
+    /** In the data directory: why there is no new certificate, and when the next attempt is. */
     public static final String ERROR_FILE = "api-certificate.error";
 
     private static final Logger log = LoggerFactory.getLogger(ApiCertificate.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
-    /** Stays below five failed validations an hour, which is the limit of Let's Encrypt. */
-    private static final Duration RETRY = Duration.ofMinutes(15);
-
+    private static final int HTTPS_PORT = 443;
     private static final int MAX_FILE_BYTES = 256 * 1024;
 
     private final ApiCertificateSource source;
     private final Path dataDir;
     private final ClusterDomain cluster;
     private final ServerTls tls;
+    private final SSLContext challengeTls;
     private final Clock clock;
     private final Thread thread = Thread.ofVirtual().name("api-certificate").unstarted(this::run);
 
     private @Nullable X509Certificate served;
     private String lastProblem = "";
-    private String attemptedSettings = "";
-    private Instant retryAt = Instant.EPOCH;
+    private @Nullable ApiOrders orders;
 
     private ApiCertificate(ApiCertificateSource source, Path dataDir, ClusterDomain cluster, ServerTls tls) {
         this.source = source;
         this.dataDir = dataDir;
         this.cluster = cluster;
         this.tls = tls;
+        this.challengeTls = tls.https();
         this.clock = cluster.context.clock();
     }
 
@@ -147,46 +143,25 @@ public final class ApiCertificate implements AutoCloseable {
         }
     }
 
-    /** Waits for {@code acme.email}, so that a new server contacts no CA before the operator has configured one. */
     private void renewIfDue(ApiCertificateSource.Acme acme) throws IOException, InterruptedException {
+        if (orders == null) {
+            orders = new ApiOrders(
+                    acme,
+                    dataDir,
+                    new ApiOrders.Wiring(
+                            cluster.serverId,
+                            cluster.store,
+                            cluster.context.system(),
+                            new CertificateVault(cluster.keys),
+                            clock));
+        }
         ClusterConfig config = cluster.config.get();
-        Instant now = clock.instant();
-        String settings = new Issuer.Acme(config.acme()).settings();
-        boolean backingOff = now.isBefore(retryAt) && settings.equals(attemptedSettings);
-        if (config.acme().email().isEmpty() || backingOff || (served != null && now.isBefore(renewAt(served)))) {
-            return;
-        }
-        attemptedSettings = settings;
-        retryAt = now.plus(RETRY);
-        try {
-            Identity issued = order(acme, config);
-            serve(issued);
-            store(issued);
-            Files.deleteIfExists(dataDir.resolve(ERROR_FILE));
-        } catch (IssuanceException e) {
-            log.warn("API certificate not issued domain={} detail={}", acme.domain(), e.getMessage());
-            DataDir.publish(dataDir.resolve(ERROR_FILE), Objects.toString(e.getMessage()) + "\n");
-        }
-    }
-
-    private static Instant renewAt(X509Certificate certificate) {
-        Instant from = certificate.getNotBefore().toInstant();
-        Duration life = Duration.between(from, certificate.getNotAfter().toInstant());
-        return from.plus(life.multipliedBy(2).dividedBy(3));
-    }
-
-    private Identity order(ApiCertificateSource.Acme acme, ClusterConfig config)
-            throws IssuanceException, InterruptedException {
-        if (!(new Issuer.Policy(config.acme(), false, "", Set.of()).issuer(acme.domain()) instanceof Issuer.Acme)) {
-            throw new IssuanceException(
-                    Reason.CA_REJECTED, "public CAs issue no certificate for the reserved name " + acme.domain());
-        }
-        KeyPair account = new CertificateVault(cluster.keys)
-                .accountKey(cluster.store, cluster.context.system())
-                .orElseThrow(() -> new IssuanceException(Reason.CA_UNREACHABLE, "cannot store the ACME account key"));
-        try (AcmeClient client = new AcmeClient(config.acme(), account);
-                ApiChallenges challenges = new ApiChallenges(config.edge().httpPort(), acme.challengeDir())) {
-            return client.order(acme.domain(), challenges);
+        Optional<Identity> issued = orders.orderIfDue(
+                config.acme(), new ApiChallenges.Ports(config.edge().httpPort(), HTTPS_PORT, challengeTls), served);
+        if (issued.isPresent()) {
+            serve(issued.get());
+            store(issued.get());
+            orders.clearFailures();
         }
     }
 

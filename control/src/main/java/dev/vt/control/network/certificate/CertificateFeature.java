@@ -124,7 +124,7 @@ public final class CertificateFeature implements Feature, RouteCertificates {
 
     private Issuer.Policy policy(Handle handle) {
         return new Issuer.Policy(
-                ConfigWatch.asOf(handle).acme(),
+                AcmeLedger.read(handle, ConfigWatch.asOf(handle).acme()),
                 wiring.development(),
                 wiring.authorities().get().fingerprints().getFirst(),
                 wiring.serverNames().all(handle));

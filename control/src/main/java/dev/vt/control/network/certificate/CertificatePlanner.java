@@ -35,6 +35,12 @@ final class CertificatePlanner {
         return nextAttempt(state, issuer).filter(at -> !at.isAfter(now)).isPresent();
     }
 
+    /** The limit of the CA that decides the time of the next attempt, if one does. */
+    static Optional<AcmeLimits.Wait> limitedBy(CertificateState state, Issuer.Acme acme) {
+        Optional<Instant> next = nextAttempt(state, acme);
+        return limit(state, acme).filter(wait -> next.equals(Optional.of(wait.until())));
+    }
+
     /** The earliest time at which a user may ask for a renewal; all orgs share the CA's rate limits. */
     static Instant renewableAt(CertificateState state, Issuer.Acme acme) {
         return latest(
@@ -64,6 +70,16 @@ final class CertificatePlanner {
     }
 
     private static Instant allowedAt(CertificateState state, Issuer.Acme acme, boolean hurried) {
+        return latest(
+                afterFailures(state, acme, hurried),
+                limit(state, acme).map(AcmeLimits.Wait::until).orElse(Instant.EPOCH));
+    }
+
+    private static Optional<AcmeLimits.Wait> limit(CertificateState state, Issuer.Acme acme) {
+        return acme.limits().waitFor(acme.hostname(), acme.isRenewal(state));
+    }
+
+    private static Instant afterFailures(CertificateState state, Issuer.Acme acme, boolean hurried) {
         AttemptFailed last = state.attempts().last();
         if (last == null || !last.settings().equals(acme.settings())) {
             return Instant.EPOCH;

@@ -118,6 +118,7 @@ final class CertificateReconciler implements Reconciler {
                 .isEmpty()) {
             certificate.append(draft, new CertificateEvent.Deleted());
             draft.require(new Precondition.ReleaseAll(certificate.key()));
+            vault.retain(draft, state, certificate);
             CertificateVault.shred(draft, certificate);
         }
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.vt.control.network.certificate.CertificateEvent.AttemptFailed;
 import dev.vt.control.network.certificate.CertificateEvent.DnsChecked;
 import dev.vt.control.network.certificate.CertificateEvent.Issued;
+import dev.vt.control.network.certificate.CertificateEvent.Reason;
 import dev.vt.control.network.certificate.CertificateEvent.Source;
 import dev.vt.control.network.certificate.EdgeDelivery.Recipient;
 import dev.vt.control.network.route.RouteCertificates;
@@ -103,6 +104,15 @@ record CertificateStatus(
         }
         AttemptFailed last = certificate.state().attempts().last();
         if (!CertificatePlanner.isDue(certificate.state(), issuer, now)) {
+            Optional<AcmeLimits.Wait> limit = issuer instanceof Issuer.Acme acme
+                    ? CertificatePlanner.limitedBy(certificate.state(), acme)
+                    : Optional.empty();
+            // The CA's own refusal has the better explanation.
+            if (limit.isPresent()
+                    && (last == null || !last.retryAt().equals(limit.get().until()))) {
+                return new Verdict(
+                        working, Reason.RATE_LIMITED.wire(), limit.get().detail());
+            }
             return last == null
                     ? new Verdict(State.VALID, null, null)
                     : new Verdict(failed, last.reason().wire(), last.detail());

@@ -6,6 +6,7 @@ import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.control.crypto.ca.CertificateAuthority;
 import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.SealBrokenException;
 import dev.vt.control.crypto.masterkey.Sealing;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.SealedRecords;
@@ -20,15 +21,23 @@ import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Stores private keys as side records under the master key. Thread-safe. */
+/**
+ * Stores private keys as side records under the master key. An ACME certificate that has lost its route is retained for
+ * its org, hostname and directory, in a record that expires with it. Thread-safe.
+ */
 final class CertificateVault {
+    private static final Logger log = LoggerFactory.getLogger(CertificateVault.class);
     private static final String KIND = "certificate_key";
     private static final String ACCOUNT = "acme-account";
 
@@ -53,7 +62,55 @@ final class CertificateVault {
         certificate.append(
                 draft,
                 CertificateEvent.Issued.of(source, origin, identity.chain().getFirst()));
-        draft.side(seal(certificate.id(), chainPem(identity), identity.key()));
+        draft.side(seal(certificate.id(), chainPem(identity), identity.key(), null));
+    }
+
+    /** Retains the current certificate, if it is from ACME and still valid. */
+    void retain(Draft draft, StateReader state, Certificate certificate) {
+        CertificateEvent.Issued current = certificate.state().current();
+        if (current != null
+                && current.source() == CertificateEvent.Source.ACME
+                && certificate.state().validAt(draft.now())) {
+            identity(state, certificate.id())
+                    .ifPresent(identity -> retain(draft, certificate, identity, current.origin()));
+        }
+    }
+
+    void retain(Draft draft, Certificate certificate, Identity identity, String directory) {
+        Instant expiry = identity.chain().getFirst().getNotAfter().toInstant();
+        draft.side(seal(retainedId(certificate, directory), chainPem(identity), identity.key(), expiry));
+    }
+
+    boolean hasRetained(StateReader state, Certificate certificate, String directory) {
+        return state.side(KIND, retainedId(certificate, directory)).isPresent();
+    }
+
+    /** Makes the retained certificate the current one, or discards it if it cannot be used. */
+    void reuse(Draft draft, StateReader state, Certificate certificate, String directory) {
+        String id = retainedId(certificate, directory);
+        identity(state, id)
+                .filter(found ->
+                        found.chain().getFirst().getNotAfter().toInstant().isAfter(draft.now()))
+                .ifPresent(found -> store(draft, certificate, found, CertificateEvent.Source.ACME, directory));
+        draft.side(new SideOperation.Delete(KIND, id));
+    }
+
+    private static String retainedId(Certificate certificate, String directory) {
+        return "retained/" + certificate.row().orgId() + "/" + Issuer.directoryId(directory) + "/"
+                + certificate.hostname();
+    }
+
+    /** Of an ACME certificate, whose key is always EC. Empty if the record is missing or damaged. */
+    private Optional<Identity> identity(StateReader state, String id) {
+        return state.side(KIND, id).flatMap(record -> {
+            Sealed sealed = Json.read(record.content(), Sealed.class);
+            try {
+                return Optional.of(new Identity(ecKey(id, sealed), PemBlocks.certificates(sealed.publicPart())));
+            } catch (SealBrokenException | GeneralSecurityException e) {
+                log.warn("discarding a certificate whose key cannot be opened record={}", id, e);
+                return Optional.empty();
+            }
+        });
     }
 
     /** Whether exactly this chain is stored. */
@@ -104,33 +161,40 @@ final class CertificateVault {
                                 ACCOUNT,
                                 Base64.getEncoder()
                                         .encodeToString(pair.getPublic().getEncoded()),
-                                pair.getPrivate()));
+                                pair.getPrivate(),
+                                null));
             }
         });
         return state.side(KIND, ACCOUNT).map(record -> account(Json.read(record.content(), Sealed.class)));
     }
 
     private KeyPair account(Sealed sealed) {
-        byte[] key = unwrap(ACCOUNT, sealed);
         try {
-            KeyFactory factory = KeyFactory.getInstance("EC");
             return new KeyPair(
-                    factory.generatePublic(
-                            new X509EncodedKeySpec(Base64.getDecoder().decode(sealed.publicPart()))),
-                    factory.generatePrivate(new PKCS8EncodedKeySpec(key)));
+                    KeyFactory.getInstance("EC")
+                            .generatePublic(
+                                    new X509EncodedKeySpec(Base64.getDecoder().decode(sealed.publicPart()))),
+                    ecKey(ACCOUNT, sealed));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the key of the ACME account is damaged", e);
+        }
+    }
+
+    private PrivateKey ecKey(String id, Sealed sealed) throws GeneralSecurityException {
+        byte[] key = unwrap(id, sealed);
+        try {
+            return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
         } finally {
             Arrays.fill(key, (byte) 0);
         }
     }
 
-    private SideOperation seal(String id, String publicPart, PrivateKey privateKey) {
+    private SideOperation seal(String id, String publicPart, PrivateKey privateKey, @Nullable Instant expiresAt) {
         byte[] key = privateKey.getEncoded();
         try {
             String wrapped = Base64.getEncoder().encodeToString(keys.wrap(key, context(id, publicPart)));
             return new SideOperation.Put(
-                    KIND, id, Json.bytes(new Sealed(publicPart, keys.primaryKeyId(), wrapped)), null);
+                    KIND, id, Json.bytes(new Sealed(publicPart, keys.primaryKeyId(), wrapped)), expiresAt);
         } finally {
             Arrays.fill(key, (byte) 0);
         }

@@ -11,12 +11,30 @@ sealed interface Issuer {
     /** @param fingerprint of the CA that currently signs; it changes when the CA is rotated */
     record ClusterCa(String fingerprint) implements Issuer {}
 
-    record Acme(AcmeSection config) implements Issuer {
+    record Acme(String hostname, AcmeLimits limits) implements Issuer {
+        AcmeSection config() {
+            return limits.config();
+        }
+
+        /** Whether the current certificate is from this CA, which then does not count the next one as new. */
+        boolean isRenewal(CertificateState state) {
+            CertificateEvent.Issued current = state.current();
+            return current != null && current.origin().equals(config().directory());
+        }
+
         /** Changes with every setting that can make a failed attempt succeed. */
         String settings() {
-            String all = String.join("\n", config.directory(), config.email(), config.trustedCa());
-            return Digests.sha256Hex(all.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+            return shortDigest(String.join("\n", config().directory(), config().email(), config().trustedCa()));
         }
+    }
+
+    /** Identifies an ACME directory in the key of a side record. */
+    static String directoryId(String directory) {
+        return shortDigest(directory);
+    }
+
+    private static String shortDigest(String text) {
+        return Digests.sha256Hex(text.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
     }
 
     /** @param detail why no certificate is requested, and what to do instead */
@@ -28,7 +46,7 @@ sealed interface Issuer {
      * @param development whether this server runs with {@code --dev}
      * @param serverNames the names under which clients and machines reach the servers, in lower case
      */
-    record Policy(AcmeSection acme, boolean development, String caFingerprint, Set<String> serverNames) {
+    record Policy(AcmeLimits limits, boolean development, String caFingerprint, Set<String> serverNames) {
         private static final List<String> LOCAL = List.of("localhost", "local", "internal", "home.arpa");
 
         /** Reserved by RFC 2606, or by convention: no public CA issues for them. */
@@ -37,6 +55,10 @@ sealed interface Issuer {
 
         public Policy {
             serverNames = Set.copyOf(serverNames);
+        }
+
+        AcmeSection acme() {
+            return limits.config();
         }
 
         Issuer issuer(String hostname) {
@@ -61,12 +83,12 @@ sealed interface Issuer {
                         "public CAs issue no certificate for the reserved name " + hostname
                                 + "; use a domain that you own, set acme.directory to a private CA, or " + upload);
             }
-            return new Acme(acme);
+            return new Acme(hostname, limits);
         }
 
         /** Whether the DNS records of a hostname are looked up. */
         boolean checksDns(String hostname) {
-            return !isLocal(hostname) && (!acme.dnsServer().isEmpty() || issuer(hostname) instanceof Acme);
+            return !isLocal(hostname) && (!acme().dnsServer().isEmpty() || issuer(hostname) instanceof Acme);
         }
 
         static boolean isLocal(String hostname) {
@@ -78,7 +100,7 @@ sealed interface Issuer {
         }
 
         private boolean usesDefaultDirectory() {
-            return acme.directory().equals(AcmeSection.DEFAULT_DIRECTORY);
+            return acme().directory().equals(AcmeSection.DEFAULT_DIRECTORY);
         }
 
         private static boolean isUnder(String hostname, List<String> domains) {

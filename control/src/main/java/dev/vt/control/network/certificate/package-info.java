@@ -11,6 +11,9 @@
  * <p>{@link dev.vt.control.network.certificate.CertificatePlanner} decides when the next attempt is due. A DNS check
  * never delays an attempt: it explains failures, and brings a retry forward once the records are right.
  *
+ * <p>{@link dev.vt.control.network.certificate.AcmeLimits} keeps orders within the CA's weekly limits, and an ACME
+ * certificate outlives its route so that the hostname can return without an order (ADR 197).
+ *
  * <p>Invariants: private keys are side records under the master key, and in no event, log or API response. A challenge
  * is published by an event, and validation starts after the edges have acknowledged it. A development server
  * never contacts the default ACME directory.

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class CertificatePlannerTest {
     private static final Issuer.Acme ACME = acme(DIRECTORY, "");
 
     private static Issuer.Acme acme(String directory, String email) {
-        return new Issuer.Acme(new AcmeSection(directory, email, "", ""));
+        return new Issuer.Acme("shop.test", new AcmeLimits(new AcmeSection(directory, email, "", "", 0), Map.of()));
     }
 
     private static CertificateState issued(CertificateState state, Source source, Instant at) {

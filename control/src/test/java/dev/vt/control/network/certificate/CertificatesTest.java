@@ -62,7 +62,7 @@ class CertificatesTest {
                 + shop.client().post(shop.env() + "/routes", body).id();
     }
 
-    private static JsonNode awaitShown(Shop shop, String hostname, String pointer, String value) {
+    static JsonNode awaitShown(Shop shop, String hostname, String pointer, String value) {
         return await(
                 hostname + pointer + " = " + value,
                 () -> Optional.of(shop.client()
@@ -71,7 +71,7 @@ class CertificatesTest {
                         .filter(shown -> shown.at(pointer).asText().equals(value)));
     }
 
-    private static X509Certificate awaitServed(FakeEdge edge, String hostname, @Nullable X509Certificate before) {
+    static X509Certificate awaitServed(FakeEdge edge, String hostname, @Nullable X509Certificate before) {
         EdgeCertificates.Certificate served = await(
                 "a new certificate of " + hostname,
                 () -> edge.certificate(hostname)
@@ -82,11 +82,11 @@ class CertificatesTest {
         return leaf;
     }
 
-    private static TestReply post(Shop shop, String hostname, String action) {
+    static TestReply post(Shop shop, String hostname, String action) {
         return shop.client().send("POST", shop.env() + "/certificates/" + hostname + "/" + action, null);
     }
 
-    private void configure(String section, ObjectNode keys) {
+    static void configure(TestServer server, String section, ObjectNode keys) {
         long revision = server.operator()
                 .get("/v1/cluster/config")
                 .json()
@@ -101,7 +101,7 @@ class CertificatesTest {
     @Test
     void aLocalNameIsSignedByTheClustersCaRenewedAndRemovedWithItsLastRoute() throws GeneralSecurityException {
         Shop shop = shop();
-        configure("edge", Json.object().put("http_port", 8080));
+        configure(server, "edge", Json.object().put("http_port", 8080));
         try (FakeEdge edge = new FakeEdge(server, "new", true, Duration.ZERO);
                 FakeEdge old = new FakeEdge(server, "old", false, Duration.ZERO)) {
             String root = route(shop, "shop.localhost", "/");
@@ -222,14 +222,14 @@ class CertificatesTest {
                     .put("directory", pebble.directoryUrl())
                     .put("dns_server", pebble.dnsServer())
                     .put("email", "ops@example.com");
-            configure("acme", acme);
+            configure(server, "acme", acme);
             route(shop, "shop.test", "/");
             assertThat(awaitShown(shop, "shop.test", "/reason_code", "ca_unreachable")
                             .path("detail")
                             .asText())
                     .contains("acme.trusted_ca");
 
-            configure("acme", acme.put("trusted_ca", pebble.trustedCa()));
+            configure(server, "acme", acme.put("trusted_ca", pebble.trustedCa()));
             assertThat(awaitShown(shop, "shop.test", "/reason_code", "validation_failed")
                             .path("state")
                             .asText())
@@ -249,7 +249,7 @@ class CertificatesTest {
                             .asText())
                     .isEqualTo("valid");
 
-            configure("acme", acme.put("email", "new@example.com"));
+            configure(server, "acme", acme.put("email", "new@example.com"));
             assertThat(post(shop, "shop.test", "renew").receiptStatus()).isEqualTo("applied");
             assertThat(awaitServed(fast, "shop.test", first).getPublicKey()).isNotEqualTo(first.getPublicKey());
             assertThat(fast.certificates().orElseThrow().challenges()).isEmpty();

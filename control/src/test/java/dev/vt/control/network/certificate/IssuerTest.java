@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.section.AcmeSection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class IssuerTest {
-    private static final AcmeSection OWN = new AcmeSection("https://ca.test/dir", "", "", "");
+    private static final AcmeSection OWN = new AcmeSection("https://ca.test/dir", "", "", "", 0);
 
     private static String issuer(AcmeSection acme, boolean development, String hostname) {
-        return switch (new Issuer.Policy(acme, development, "ab", Set.of("api.corp.internal")).issuer(hostname)) {
+        return switch (new Issuer.Policy(new AcmeLimits(acme, Map.of()), development, "ab", Set.of("api.corp.internal"))
+                .issuer(hostname)) {
             case Issuer.Acme _ -> "acme";
             case Issuer.ClusterCa _ -> "cluster";
             case Issuer.None none -> none.reasonCode();

@@ -103,7 +103,7 @@ final class Pebble implements AutoCloseable {
     }
 
     /** Neither program reports a port that it chose. */
-    private static int freePort() {
+    static int freePort() {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         } catch (IOException e) {
