@@ -92,7 +92,7 @@ final class Members {
                     report.drivers().stream().anyMatch(each -> each.driver().equals("container"));
             throw new SetupException(
                     "this machine cannot run instances: " + reasons(report),
-                    (containers ? "containers need Linux 6.2 or later, as in Debian 13, and loop devices; see: " : "")
+                    (containers ? "containers need Linux 6.1 or later and loop devices; see: " : "")
                             + Service.AGENT.logCommand());
         }
         host.await(Service.AGENT, "a connection to the server", () -> Files.exists(dataDir.resolve("plan.json")));
