@@ -143,7 +143,6 @@ sites_data() { operator sites settings get --json && operator site-hosts get web
 # What b118f669 did not have: VM backups, sites and the continuous backup.
 step_populate_more() {
   use "$released"
-  operator vms console machine --no-tty -- sync
   expect_exit 0 operator vms backup machine --wait
   expect_exit 0 operator sites settings set --preview-domain preview.example.test
   expect_exit 0 operator site-hosts add web1 --address fd99::1 --user admin
@@ -206,7 +205,7 @@ step_sites() {
 
 step_restore_vm() {
   use "$current"
-  operator vms console machine --no-tty -- sh -c 'echo changed >/srv/mine; sync'
+  operator vms console machine --no-tty -- sh -c 'echo changed >/srv/mine'
   expect_exit 0 operator vms stop machine --wait
   expect_exit 0 operator vms restore machine --start --wait --yes
   expect_within 120 prints '^kept$' operator vms console machine --no-tty -- cat /srv/mine
