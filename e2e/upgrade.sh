@@ -143,6 +143,7 @@ sites_data() { operator sites settings get --json && operator site-hosts get web
 # What b118f669 did not have: VM backups, sites and the continuous backup.
 step_populate_more() {
   use "$released"
+  operator vms console machine --no-tty -- busybox sync
   expect_exit 0 operator vms backup machine --wait
   expect_exit 0 operator sites settings set --preview-domain preview.example.test
   expect_exit 0 operator site-hosts add web1 --address fd99::1 --user admin
