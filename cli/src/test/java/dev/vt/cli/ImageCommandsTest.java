@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -111,11 +112,17 @@ class ImageCommandsTest {
     void anotherRegistryGetsItsOwnLoginAndNeverTheVtToken() throws IOException {
         List<String> authorizations = new CopyOnWriteArrayList<>();
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        AtomicBoolean loginRequired = new AtomicBoolean();
         other.createContext("/", exchange -> {
             authorizations.addAll(exchange.getRequestHeaders().getOrDefault("Authorization", List.of()));
             try (exchange) {
                 exchange.getRequestBody().readAllBytes();
-                exchange.sendResponseHeaders(200, -1);
+                if (loginRequired.get() && !exchange.getRequestHeaders().containsKey("Authorization")) {
+                    exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"other\"");
+                    exchange.sendResponseHeaders(401, -1);
+                } else {
+                    exchange.sendResponseHeaders(200, -1);
+                }
             }
         });
         other.start();
@@ -124,6 +131,7 @@ class ImageCommandsTest {
             assertThat(vt("", "image", "push", "layout", repository + ":1").out())
                     .startsWith(repository + "@sha256:");
             assertThat(authorizations).isEmpty();
+            loginRequired.set(true);
             assertThat(vt("pw\n", "image", "push", "layout", repository + ":1", "-u", "me", "--password-stdin")
                             .exit())
                     .isZero();
