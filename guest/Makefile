@@ -58,6 +58,8 @@ $(OUT)/fuzz/%: fuzz/%.c $(SANITIZED)
 	@mkdir -p $(@D)
 	clang $(WARNINGS) $(SANITIZE) -fsanitize=fuzzer -Isrc -o $@ $< $(SANITIZED)
 
+$(OUT)/test/tree_test: container/tree_writer.c $(wildcard container/*.h)
+
 tests: $(TESTS) $(OUT)/vt-init-asan
 fuzzers: $(FUZZERS)
 

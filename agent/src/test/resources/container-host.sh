@@ -1,6 +1,6 @@
 #!/bin/sh
 # container-host.sh BUNDLE DIRECTORY: fills DIRECTORY with the root file system of a machine that runs one container with a volume.
-# The volume's file system has 64 MiB, and its device 256 MiB. The machine runs /start.
+# The volume's file system has 8 MiB, and its device 32 MiB. The machine runs /start.
 set -eu
 bundle=$1
 mkdir -p "$2/bin" "$2/image/bin" "$2/image/home/app" "$2/files" "$2/bundle"
@@ -23,13 +23,13 @@ echo from a vm > files/note
 chown 1000:1001 files/note
 uuid=aaaaaaaa-0000-4000-8000-000000000001
 mke2fs -q -t ext4 -U $uuid -d files untrusted.raw 8M
-mke2fs -q -t ext4 -U $uuid volume.raw 64M
+mke2fs -q -t ext4 -U $uuid volume.raw 8M
 rm -r image files
 
 cat > bundle/config.json << 'END'
 {"ociVersion": "1.0.0", "root": {"path": "rootfs"},
  "process": {"cwd": "/", "user": {"uid": 1000, "gid": 1001}, "args": ["/bin/busybox", "sh", "-c",
-   "cd /home/app; echo changed >> private; cat private; stat -c '%n %u:%g' / private /data/note; stat -c %a .; cat /data/note; df -m /data | awk 'NR == 2 {print ($2 > 200)}'"]},
+   "cd /home/app; echo changed >> private; cat private; stat -c '%n %u:%g' / private /data/note; stat -c %a .; cat /data/note; df -m /data | awk 'NR == 2 {print ($2 > 20)}'"]},
  "mounts": [{"destination": "/proc", "type": "proc", "source": "proc"}, {"destination": "/dev", "type": "tmpfs", "source": "tmpfs"},
    {"destination": "/run/vt/image", "type": "bind", "source": "image", "options": ["bind", "ro", "nosuid", "nodev"]}],
  "linux": {"namespaces": [{"type": "mount"}, {"type": "pid"}, {"type": "user"}],
@@ -42,7 +42,7 @@ cat > start << END
 set -e
 insmod /loop.ko
 vt-container convert /untrusted.raw /volume.raw
-truncate -s 256M /volume.raw
+truncate -s 32M /volume.raw
 vt-container --dir /bundle --first-uid 1879048192 --init /bin/busybox --root /image.squashfs --volume /volume.raw $uuid rw /data -- sh -ec '
   /usr/bin/crun --cgroup-manager=disabled run test
   vt-container freeze \$(cat volume0) /volume.raw 10 < /dev/null
