@@ -39,6 +39,7 @@ build() { # STEP [OPTION...] [-- ARGUMENT...]
   exit 1
 }
 build renew -- "$dist"/lib/picocli-*.jar
+! compgen -G "$dist/lib/bcprov-*.jar" >/dev/null || build unlist-providers -- "$dist"/lib/bcprov-*.jar
 build train "-XX:AOTCacheOutput=$dist/vt.aot.new"
 mv "$dist/vt.aot.new" "$dist/vt.aot"
 # The client archive has no other role.

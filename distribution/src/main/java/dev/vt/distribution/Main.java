@@ -46,6 +46,8 @@ public final class Main {
             return switch (step) {
                 case "renew" ->
                     ClassFileUpgrade.run(Arrays.stream(args).map(Path::of).toList());
+                case "unlist-providers" ->
+                    ProviderListing.remove(Arrays.stream(args).map(Path::of).toList());
                 case "train" -> Training.run();
                 case "train-server" -> ServerTraining.run();
                 default -> throw new IllegalArgumentException("unknown vt.build step: " + step);
