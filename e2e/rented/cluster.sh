@@ -55,7 +55,6 @@ join() {
 step_join() {
   local n pid joins=()
   for n in "${kvm_hosts[@]}"; do
-    kvm_host_boot "$n" "$gateway"
     operator 'vt tokens create'
     join "$n" "$(printed next)" 2> "$home/join-$n.log" &
     joins+=($!)

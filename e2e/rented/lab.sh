@@ -69,5 +69,8 @@ step_lab() {
   give "$first" distribution/target/vt_*_amd64.deb "$home/services/ca.pem"
   kvm_disk_create distribution/target/vt_*_amd64.deb
   local n
-  for n in "${kvm_hosts[@]}"; do kvm_host_create "$n"; done
+  for n in "${kvm_hosts[@]}"; do
+    kvm_host_create "$n"
+    kvm_host_boot "$n" "$gateway"
+  done
 }

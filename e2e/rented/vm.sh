@@ -45,5 +45,5 @@ step_migrate() {
   in_vm 'cat /proc/sys/kernel/random/boot_id'
   expect_text "$work/out" "^$boot_id\$"
   expect_correct_clock
-  operator 'vt vms delete machine --force --yes --wait'
+  operator 'vt vms delete machine --force --yes'
 }
