@@ -1,5 +1,6 @@
 package dev.vt.identity;
 
+import dev.vt.kernel.IoErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -59,17 +60,37 @@ public final class BootstrapCa {
         }
     }
 
+    /**
+     * Repeats a handshake that breaks off. On a slow machine, the first one loads TLS for longer than the ten seconds
+     * that the server waits.
+     */
     private static byte[] fetch(ServerAddress server, String fingerprint) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try (Socket plain = new Socket()) {
+                plain.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
+                plain.setSoTimeout(TIMEOUT_MILLIS);
+                try {
+                    return handshake(plain, server, fingerprint);
+                } catch (IOException e) {
+                    if (e.getCause() instanceof CertificateException) {
+                        throw e;
+                    }
+                    if (attempt == Enrollment.MAX_ATTEMPTS) {
+                        throw new IOException(
+                                "the TLS handshake with " + server + " failed " + attempt + " times: "
+                                        + IoErrors.describe(e) + "; check that this is the server's gRPC address",
+                                e);
+                    }
+                }
+            }
+        }
+    }
+
+    private static byte[] handshake(Socket plain, ServerAddress server, String fingerprint) throws IOException {
         Pinned pinned = new Pinned(fingerprint);
-        try (Socket plain = new Socket()) {
-            // Before connecting: on a busy machine, loading TLS can take longer than the server waits for a handshake.
+        try {
             SSLContext tls = SSLContext.getInstance("TLSv1.3");
             tls.init(null, new TrustManager[] {pinned}, null);
-            SSLEngine warmUp = tls.createSSLEngine();
-            warmUp.setUseClientMode(true);
-            warmUp.beginHandshake();
-            plain.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
-            plain.setSoTimeout(TIMEOUT_MILLIS);
             try (SSLSocket socket =
                     (SSLSocket) tls.getSocketFactory().createSocket(plain, server.host(), server.port(), true)) {
                 socket.startHandshake();

@@ -8,6 +8,7 @@ import dev.vt.api.proto.RenewRequest;
 import dev.vt.api.proto.RenewResponse;
 import dev.vt.kernel.IoErrors;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +25,9 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /** Requests certificates from servers: the first with a single-use token, later ones with the previous certificate. */
 public final class Enrollment {
+    /** How often a joining machine tries each exchange with the server. */
+    static final int MAX_ATTEMPTS = 4;
+
     private static final long DEADLINE_SECONDS = 30;
 
     private Enrollment() {}
@@ -73,11 +77,8 @@ public final class Enrollment {
     }
 
     private static EnrollResponse ask(ServerAddress server, Path authority, EnrollRequest request) throws IOException {
-        ManagedChannel channel = ServerChannels.anonymous(server, authority);
         try {
-            return EnrollmentGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
-                    .enroll(request);
+            return askRepeatedly(server, authority, request);
         } catch (StatusRuntimeException e) {
             if (e.getCause() instanceof IOException connection) {
                 throw new EnrollmentException(
@@ -90,8 +91,29 @@ public final class Enrollment {
                     "the server did not enroll this " + request.getKind() + ": "
                             + (reason == null ? e.getStatus().getCode().name() : reason),
                     e);
-        } finally {
-            channel.shutdownNow();
+        }
+    }
+
+    /** On a slow machine, the first call loads gRPC for longer than its deadline or the server's handshake timeout. */
+    private static EnrollResponse askRepeatedly(ServerAddress server, Path authority, EnrollRequest request)
+            throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            ManagedChannel channel = ServerChannels.anonymous(server, authority);
+            try {
+                return EnrollmentGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                        .enroll(request);
+            } catch (StatusRuntimeException e) {
+                Status.Code code = e.getStatus().getCode();
+                // A status with a cause comes from this machine's transport, not from the server.
+                boolean interrupted =
+                        code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED || e.getCause() != null;
+                if (!interrupted || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            } finally {
+                channel.shutdownNow();
+            }
         }
     }
 
