@@ -15,7 +15,9 @@ hosts_ipv6=no
 first=1 kvm_hosts=(2 3) services_host=4
 home=${VT_E2E_HOME:-$(mktemp -d /var/tmp/vt-rented-XXXXXX)}
 domain=vt.example.test
-image=$domain:8440/main/notes:1
+# vt setup signs the client in to this address.
+registry=192.0.2.$first:8440/main
+image=$registry/notes:1
 roots=$home/services/pebble-root.pem
 source e2e/lib/services.sh
 source e2e/lib/machines.sh

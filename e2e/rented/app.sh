@@ -24,8 +24,9 @@ node_of() { query 'nodes list' ".items[] | select(.id == \"$(instance "$1" node_
 expect_driver() {
   local process
   for process in web redis; do
-    operator "vt instances describe $(instance $process id) $app_scope --events 0"
-    expect_text "$work/out" "driver +$1\$"
+    query "instances describe $(instance $process id) $app_scope" '.item | "\(.process_type): driver \(.driver), isolation \(.isolation)"' > "$work/out"
+    say "   $(cat "$work/out")"
+    expect_text "$work/out" "driver $1,"
   done
 }
 

@@ -53,10 +53,11 @@ join() {
 }
 
 step_join() {
-  local n pid joins=()
+  local n command pid joins=()
   for n in "${kvm_hosts[@]}"; do
     operator 'vt tokens create'
-    join "$n" "$(printed next)" 2> "$home/join-$n.log" &
+    command=$(printed next)
+    join "$n" "$command" 2> "$home/join-$n.log" &
     joins+=($!)
   done
   local failed=no

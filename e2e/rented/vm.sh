@@ -10,8 +10,8 @@ step_vm() {
   samples/hello/build.sh 1
   cp -rT guest/build/samples/hello-1 "$(machine_root "$first")/home/ops/hello"
   chmod -R a+rX "$(machine_root "$first")/home/ops/hello"
-  operator "vt image push hello $domain:8440/main/hello:1"
-  operator "vt vms create machine --image $domain:8440/main/hello:1 --memory 128Mi --disk 512Mi --node kvm-2 --start --wait --wait-timeout 20m"
+  operator "vt image push hello $registry/hello:1"
+  operator "vt vms create machine --image $registry/hello:1 --memory 128Mi --disk 512Mi --node kvm-2 --start --wait --wait-timeout 20m"
   expect_exit 0 on_kvm_host 2 'grep -w svm /proc/cpuinfo'
   in_vm 'busybox grep -m1 ^flags /proc/cpuinfo; cat /sys/devices/system/clocksource/*/available_clocksource'
   expect_text "$work/out" '^flags.* hypervisor'
