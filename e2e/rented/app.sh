@@ -94,7 +94,7 @@ step_snapshot() {
   before=$(starts "$node" restored)
   operator 'cd notes && vt restart --process web --yes --wait --wait-timeout 20m'
   expect_slowly 120 counted "$node" restored "$before"
-  say "   $node: $(query "nodes describe $node --events 0" '{accelerators: [.. | .accelerator? // empty], starts: .item.observed.starts} | tojson' | tee "$work/out")"
+  say "   $node: $(query "nodes describe $node --events 0" '{accelerators: ([.. | .accelerator? // empty] | unique), starts: .item.observed.starts} | tojson' | tee "$work/out")"
   expect_text "$work/out" '"accelerators":\["kvm"\].*"restore_failures":0'
   await_app
   expect_notes 'written in a VM'

@@ -106,8 +106,9 @@ public final class Enrollment {
             } catch (StatusRuntimeException e) {
                 Status.Code code = e.getStatus().getCode();
                 // A status with a cause comes from this machine's transport, not from the server.
-                boolean interrupted =
-                        code == Status.Code.UNAVAILABLE || code == Status.Code.DEADLINE_EXCEEDED || e.getCause() != null;
+                boolean interrupted = code == Status.Code.UNAVAILABLE
+                        || code == Status.Code.DEADLINE_EXCEEDED
+                        || e.getCause() != null;
                 if (!interrupted || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }

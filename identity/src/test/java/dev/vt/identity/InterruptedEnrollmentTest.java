@@ -3,7 +3,9 @@ package dev.vt.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.vt.api.proto.EnrollRequest; import dev.vt.api.proto.EnrollResponse; import dev.vt.api.proto.EnrollmentGrpc; 
+import dev.vt.api.proto.EnrollRequest;
+import dev.vt.api.proto.EnrollResponse;
+import dev.vt.api.proto.EnrollmentGrpc;
 import dev.vt.kernel.Digests;
 import io.grpc.Server;
 import io.grpc.Status;
@@ -130,7 +132,10 @@ class InterruptedEnrollmentTest {
         Path ca = Files.writeString(
                 directory.resolve("given.pem"), MemberFiles.text("CERTIFICATE", certificate.getEncoded()));
         return Enrollment.enroll(
-                new MemberFiles(directory), address(), ca, EnrollRequest.newBuilder().setToken(token));
+                new MemberFiles(directory),
+                address(),
+                ca,
+                EnrollRequest.newBuilder().setToken(token));
     }
 
     @Test
