@@ -83,7 +83,10 @@ step_private_range() {
 
 # starts NODE COUNTER
 starts() { query "nodes describe $1 --events 0" ".item.observed.starts.$2"; }
-has_snapshot() { prints 'template created' on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"'; }
+# has_snapshot NODE: for a VM with the web process's memory.
+has_snapshot() {
+  prints "memory_bytes=$((192 << 20)) " on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"'
+}
 counted() { [ "$(starts "$1" "$2")" -gt "$3" ]; }
 
 step_snapshot() {
