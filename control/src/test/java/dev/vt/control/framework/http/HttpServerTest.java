@@ -57,6 +57,7 @@ class HttpServerTest {
                         "/v1/schemas/{name}",
                         "/v1/bootstrap",
                         "/v1/bootstrap",
+                        "/v1/bootstrap/reset-password",
                         "/v1/auth/login",
                         "/v1/auth/invitations/accept",
                         "/v1/auth/links/redeem",

@@ -72,7 +72,8 @@ class NodeNetworksTest {
             assertThat(explain(shop, mine, "2001:db8::1", 8440)).isEqualTo("false p5");
             assertThat(explain(shop, mine, "2001:db8:ffff::1", 443)).isEqualTo("true e1");
             assertThat(explain(shop, mine, "2001:db8:ffff::1", 25)).isEqualTo("false e4");
-            assertThat(explain(shop, mine, "8.8.8.8", 443)).isEqualTo("false e3_closed");
+            assertThat(explain(shop, mine, "8.8.8.8", 443)).isEqualTo("true e1");
+            assertThat(explain(shop, mine, "192.168.1.1", 443)).isEqualTo("false p6");
             assertThat(server.operator()
                             .get(shop.org() + "/explain-path?from=" + mine + "&to=nonsense:&port=1")
                             .status())
