@@ -40,7 +40,7 @@ def session_code(url: str, tls: ssl.SSLContext, email: str, password: str) -> st
 
 def connect(url: str, tls: ssl.SSLContext) -> BufferedRWPair:
     address = urllib.parse.urlsplit(url)
-    plain = socket.create_connection((address.hostname, address.port), TIMEOUT_SECONDS)
+    plain = socket.create_connection((address.hostname, address.port or 443), TIMEOUT_SECONDS)
     stream = tls.wrap_socket(plain, server_hostname=address.hostname).makefile("rwb")
     request = [
         "GET /v1/cli-sessions/connect HTTP/1.1",
