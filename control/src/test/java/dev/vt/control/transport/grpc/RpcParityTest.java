@@ -360,7 +360,8 @@ class RpcParityTest {
     void hostileRequestsAreRefusedWithTheCodesOfHttp() {
         UpdateNodeRequest node =
                 (UpdateNodeRequest) sample("NodeService/Update").request();
-        SetConfigRequest sampled = (SetConfigRequest) sample("ConfigService/Set").request();
+        SetConfigRequest sampled =
+                (SetConfigRequest) sample("ConfigService/Set").request();
         SetConfigRequest config = sampled.toBuilder().clearSetKeys().build();
         String nul = "a\u0000b";
 
