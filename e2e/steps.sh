@@ -103,7 +103,7 @@ step_ipv4() {
   expect_exit 0 vt_dev exec "${ids[0]}" --org dev --no-tty -- busybox nslookup -type=a "${ids[1]//_/-}.i.vt.internal" 100.64.15.254
   address=$(sed -n 's/^Address: \([0-9.]*\)$/\1/p' "$work/out")
   expect_exit 0 vt_dev exec "${ids[0]}" --org dev --no-tty -- busybox timeout 20 wget -q -O - "http://$address:8080/"
-  expect_text "$work/out" "^instance ${ids[1]}$"
+  expect_text "$work/out" "^instance ${ids[1]//_/-}$"
   expect_exit 0 vt_dev scale web=1 "${target[@]}" --wait --wait-timeout 5m
   expect_within 60 ready_is 1
 }
