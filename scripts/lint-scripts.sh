@@ -27,7 +27,7 @@ else
   pyflakes3 "${python[@]}"
 fi
 # Tests need no types.
-mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -v '^sites/tests/')
+mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -Ev '^(sites|scripts)/tests/')
 /usr/bin/mypy --strict --config-file scripts/mypy.ini --cache-dir guest/build/mypy --no-error-summary "${typed[@]}"
 
 mapfile -t php < <(sources php | grep '^sites/')

@@ -1,37 +1,37 @@
 #!/usr/bin/env bash
-# ./dev test [STAGE]: lint, fast, e2e, console, sites_short, servers and failover_short (all, the default, and what CI runs), or one of them.
-#   lint     formatter, Error Prone, NullAway, declared dependencies, and the linters of scripts and the console
-#   fast     unit, property, golden and PostgreSQL tests
-#   slow     the guest's tests under sanitizers and fuzzers, real VM boots, the Firecracker and container drivers, packet filters, restic; not in all
-#   e2e      the whole scenario on the real program
-#   console  the web console in headless Chromium, from the first run to a rollback, in production mode
-#   sites_short  a site host is provisioned; in the console, a site is created, cloned, promoted past a block and opened by magic login
-#   servers  three servers as hosts of their own, their leader killed under clients whose histories are checked; then each replays its log, and all have the same
-#   failover_short  one of two nodes dies; its instance and its HA VM return on the other
-#   failover [STEP...] three servers and three nodes under load: a node is killed, cut off and drained, and all servers are restored; not in all
-#   stock    PostgreSQL and a Python app from two registries get an HTTPS address, on five hosts in production mode; not in all, because it takes minutes
-#   sites    [STEP...] WordPress operations on a site host with systemd, from provisioning to promotion; not in all, because it takes minutes
-#   install  the packages on fresh machines with systemd, by the commands of the manual; an upgrade under load, a reboot and a removal; not in all
-#   rented   [STEP...] the package on Debian 13 with IPv4 only: an app and a VM on two emulated hosts with real KVM, then the app in containers; not in all
-#   upgrade  an installation of each released version is upgraded role by role; not in all, because it builds those versions
-#   network  three nodes and two edges as hosts of their own; not in all, because it takes minutes
-#   images   nginx, Redis, a JVM and PostgreSQL from Debian's packages, and a database that is backed up and restored on another node under load;
-#            a disk with Debian, booted by UEFI; not in all, because it makes the images first
-#   cluster  servers as processes: joined, killed, removed, recovered; from one voter to five and back; gRPC; another certificate authority; then a
-#            minute of random faults, whose seed it prints; not in all, because it takes minutes
-#   monitoring  Prometheus scrapes every role, alerts fire and clear, and an OTLP receiver gets the metrics and a trace; not in all
-#   recovery what is left of a cluster goes on, from one server of three and from a backup, with an agent that saw more; not in all
-#   raft     the log and the servers of a Raft group in one process, killed at every step; not in all, because it takes minutes
-#   kvm      VM boots under Firecracker, where KVM and pinned programs are (docs/guides/firecracker.md)
-#   roles    the QEMU driver, and the agent, the edge and the server as processes, in more depth than e2e; not in all
-#   matrices faults at every step (disk errors, kills, a full disk, failed migrations), limits and timeouts at full size, long simulations; not in all
-#   soak     a thousand instances come and go, as VMs and as containers, and the node does not grow; not in all, because it takes minutes
-#   faults   [SEED [SECONDS [KIND,...]]] three servers in network namespaces under random faults, and checkers of what their clients saw
-#   rewrite  FILE: the URL rewriter of sites on a file of cases
+# ./dev test: runs the stages of scripts/stages.txt.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
-case "${1:-all}" in
+
+usage() {
+  cat << 'EOF'
+Usage: ./dev test                  the default stages
+       ./dev test release          the default and all further stages
+       ./dev test further MINUTES [BASE]
+                                   the further stages that fit: one by rotation, then those that changes since the commit BASE affect
+                                   (default: the commits of the last day)
+       ./dev test STAGE [STEP...]  one stage; failover, failover_short, rented, sites and sites_short take the names of steps
+       ./dev test rewrite FILE     the URL rewriter of sites on a file of cases (see sites/tests/rewrite_cases.py)
+
+EOF
+  awk -F ' *[|] *' '!/^#/ { gsub("`", ""); printf "  %-15s %-8s %2d min  %s\n", $1, $2, $3, $6 }' scripts/stages.txt
+}
+
+# stages_in SET_PATTERN
+stages_in() { awk -F ' *[|] *' -v sets="^($1)\$" '!/^#/ && $2 ~ sets { print $1 }' scripts/stages.txt; }
+
+# plan_further MINUTES [BASE]: the same commit always gets the same plan.
+plan_further() {
+  local committed base
+  committed=$(git log -1 --format=%ct)
+  base=${2:-$(git rev-list -1 --before=$((committed - 86400)) HEAD)}
+  git diff --name-only "${base:-HEAD}" | /usr/bin/python3 -B scripts/stages.py plan "$1" $((committed / 3600))
+}
+
+selection=${1:-all}
+case " $* " in *" --help "* | *" -h "*) usage; exit ;; esac
+case "$selection" in
   rewrite)
     [ $# = 2 ] || die "usage: ./dev test rewrite FILE"
     need_packages python
@@ -39,12 +39,12 @@ case "${1:-all}" in
     cd "${VT_CALLER_DIRECTORY:-$OLDPWD}"
     PYTHONPATH=$root/sites/host exec python3 -B "$root/sites/tests/rewrite_cases.py" "$2"
     ;;
-  all) stages=(fast e2e console sites_short servers failover_short lint_result) ;;
-  lint | fast | slow | e2e | console | sites_short | servers | failover_short | failover | stock | install | rented | sites | upgrade | network | images | cluster | recovery | monitoring | raft | kvm | s3 | roles | matrices | soak | faults) stages=("$1") ;;
-  *) die "./dev test takes all, lint, fast, slow, e2e, console, sites_short, servers, failover_short, failover, stock, install, rented, sites, upgrade, network, images, cluster, recovery, monitoring, raft, kvm, s3, roles, matrices, soak or faults, not '$1'" ;;
+  all | release) [ $# -le 1 ] || die "./dev test $selection takes no arguments" ;;
+  further) [[ ${2:-} =~ ^[0-9]+$ ]] || die "usage: ./dev test further MINUTES [BASE]" ;;
+  *) grep -qxF -- "$selection" <<< "$(stages_in '.*')" || die "'$selection' is not a test stage; to list them: ./dev test --help" ;;
 esac
-if [ "$(id -u)" != 0 ] && [ "${stages[*]}" != fast ] && [ "${stages[*]}" != lint ]; then
-  say "some tests make VMs and network devices: going on with sudo"
+if [ "$(id -u)" != 0 ] && [ "$selection" != fast ] && [ "$selection" != lint ]; then
+  say "some tests create VMs and network devices: continuing with sudo"
   exec sudo -E "$0" "$@"
 fi
 need_packages build run test python
@@ -54,10 +54,9 @@ stage_fast() {
   build_guest
   scripts/console.sh test
   /usr/bin/python3 -B -m pytest -q -c sites/pytest.ini sites/tests
+  /usr/bin/python3 -B -m pytest -q -c scripts/pytest.ini scripts/tests
   maven -T 2 test
 }
-
-stage_lint() { scripts/lint.sh; }
 
 # In a whole run, the linters get the CPU time that the tests leave idle, and their result is the last stage.
 lint_log=target/lint.log
@@ -71,7 +70,8 @@ start_lint() {
   lint_pid=$!
   trap 'kill -- "-$lint_pid" 2>/dev/null' EXIT
 }
-stage_lint_result() {
+stage_lint() {
+  [ -n "${lint_pid:-}" ] || { scripts/lint.sh; return; }
   trap - EXIT
   wait "$lint_pid" || { cat $lint_log >&2; die "lint failed; ./dev lint runs it alone"; }
 }
@@ -84,7 +84,7 @@ stage_slow() {
 
 stage_roles() {
   build_all
-  maven -T 2 test -pl agent,edge,control -am -Dvt.excludedGroups=matrix -Dvt.groups=roles
+  maven -T 2 test -pl runtime,agent,edge,control -am -Dvt.excludedGroups=matrix -Dvt.groups=roles
 }
 
 stage_matrices() {
@@ -225,10 +225,34 @@ stage_faults() {
   e2e/faults.sh "$@"
 }
 
-[ "${1:-all}" != all ] || start_lint
-for stage in "${stages[@]}"; do
-  say "== $stage"
-  began=$SECONDS
-  "stage_$stage" "${@:2}"
-  say "== $stage ok, $((SECONDS - began)) s"
-done
+# run_stage NAME [ARGUMENT...]
+run_stage() {
+  local began=$EPOCHSECONDS classes
+  say "== $1"
+  "stage_$1" "${@:2}"
+  classes=$(/usr/bin/python3 -B scripts/stages.py slowest "$began")
+  [ -z "$classes" ] || say "slowest classes:"$'\n'"$classes"
+  say "== $1 ok, $((EPOCHSECONDS - began)) s"
+  times+=("$(printf '%6d s  %s' $((EPOCHSECONDS - began)) "$1")")
+}
+
+run_default_stages() {
+  start_lint
+  for stage in $(stages_in default | grep -vx lint) lint; do run_stage "$stage"; done
+}
+
+times=()
+case "$selection" in
+  all) run_default_stages ;;
+  release)
+    run_default_stages
+    for stage in $(stages_in further); do run_stage "$stage"; done
+    ;;
+  further)
+    planned=$(plan_further "${@:2}")
+    say "further stages: ${planned//$'\n'/ }"
+    for stage in $planned; do run_stage "$stage"; done
+    ;;
+  *) run_stage "$@" ;;
+esac
+[ ${#times[@]} -le 1 ] || printf '%s\n' "all stages passed:" "${times[@]}" >&2
