@@ -46,7 +46,7 @@ class AgentOnQemuTest extends AgentOnVms {
      */
     @Test
     @Tag("matrix")
-    void clonesOfOneSnapshotAreTwoMachines() throws Exception {
+    void clonesOfOneSnapshotHaveDistinctIdentities() throws Exception {
         List<Workloads> webs = List.of(fromSnapshot(1), fromSnapshot(2), fromSnapshot(3));
         server.send(Workloads.plan(NODE, 1, false, webs.get(0).running(1)));
         InstanceStatus cold = server.awaitStatus(webs.get(0).id(), "ready", BOOT);
@@ -184,7 +184,7 @@ class AgentOnQemuTest extends AgentOnVms {
     /** The standby VM's rehearsal leaves no trace in the instance. */
     @Test
     @Tag("matrix")
-    void aVmThatWaitedLooksLikeOneThatBooted() throws Exception {
+    void aStandbyGuestLooksLikeAColdBootedOne() throws Exception {
         agent.close();
         agent.start("memory=128Mi");
         Await.until(
@@ -219,7 +219,7 @@ class AgentOnQemuTest extends AgentOnVms {
 
     /** Data written by a standalone VM persists to its next run, even one restored from a snapshot. */
     @Test
-    void aVmThatAPersonOwnsKeepsWhatItWrote() throws Exception {
+    void aStandaloneVmRetainsItsDiskContents() throws Exception {
         String id = "vm_" + String.format("%026d", PID);
         Workloads web = images.workload(id).tcpHealth(8080).start("snapshot");
         server.send(Workloads.vms(NODE, 1, web.vm("db", 1)));

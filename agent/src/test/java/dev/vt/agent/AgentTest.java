@@ -156,7 +156,7 @@ class AgentTest {
     }
 
     @Test
-    void whatIsNotAcknowledgedIsSentAgainOnTheNextLink() throws Exception {
+    void unacknowledgedStatusesAreResentAfterAReconnect() throws Exception {
         server.acknowledging = false;
         server.send(Workloads.plan(1, web().running(1)));
         server.awaitStatus(ID, "ready");
@@ -359,7 +359,7 @@ class AgentTest {
      * (ADR 151).
      */
     @Test
-    void forwardsLinesAsThePlanSaysAndGoesOnWithoutAServer() throws Exception {
+    void forwardsLogsAsPlannedAndResumesWithoutAServer() throws Exception {
         List<String> got = new CopyOnWriteArrayList<>();
         HttpServer collector = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         collector.createContext("/v1/logs", exchange -> {

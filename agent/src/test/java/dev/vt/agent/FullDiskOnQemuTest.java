@@ -74,7 +74,7 @@ class FullDiskOnQemuTest extends NodeWithVolumes {
 
     /** Only the pool is full, so the agent can still apply plans. */
     @Test
-    void aGuestThatIsPausedWhileItWaitsDoesNotGoOnWhenThereIsRoom() throws Exception {
+    void aGuestPausedOnAFullDiskStaysPausedWhenSpaceIsFreed() throws Exception {
         mountSmallDisk("data/volumes");
         Workloads one = readyWithoutHealthCheck();
         String boot = run(one, BOOT_ID);
@@ -96,7 +96,7 @@ class FullDiskOnQemuTest extends NodeWithVolumes {
     }
 
     @Test
-    void aGuestThatWaitsAndFailsItsHealthCheckIsRestartedWithWhatItHadSynced() throws Exception {
+    void anUnhealthyGuestOnAFullDiskRestartsWithItsSyncedData() throws Exception {
         mountSmallDisk("data/volumes");
         Workloads one = writer(1).mounts(mount(A, UUID_A, "/data", false));
         plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE)), one.running(1));

@@ -22,7 +22,7 @@ class NodeLifeFaultsTest {
     Path directory;
 
     @Test
-    void whateverAChangeOfStateComesToTheNodeGoesOn() throws Exception {
+    void theNodeRecoversFromAFaultAtEachStateWrite() throws Exception {
         List<String> changes;
         try (NodeLife life = new NodeLife(directory.resolve("whole"), false)) {
             life.live();

@@ -66,7 +66,7 @@ class StateFaultsTest {
 
     /** A full disk does not make an actor give up. The plan takes effect once there is free space again. */
     @Test
-    void aDiskThatFailsForAWhileCostsNothingButTime() throws Exception {
+    void theNodeConvergesAfterTemporaryDiskFailures() throws Exception {
         for (long seed = 1; seed <= 3; seed++) {
             Random random = new Random(seed);
             on("seed-" + seed, (server, node, disk) -> {

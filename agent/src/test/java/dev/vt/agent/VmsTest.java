@@ -54,7 +54,7 @@ class VmsTest {
     }
 
     @Test
-    void itsDiskOutlivesEachRunAndGoesWithTheVm() throws Exception {
+    void theDiskSurvivesRestartsAndIsDeletedWithTheVm() throws Exception {
         plan(vm(1));
         server.awaitVm(ID, 1, "running", PATIENCE);
         assertThat(server.vmHistory(ID)).containsExactly("starting@1", "running@1");
@@ -108,7 +108,7 @@ class VmsTest {
     }
 
     @Test
-    void whoHasADiskThatIsRefusedIsToldWhatToDo() throws Exception {
+    void aRejectedDiskImageIsReportedWithItsFix() throws Exception {
         Path disk = Files.createDirectories(directory.resolve("tree/disk")).resolve("debian.qcow2");
         HostCommand.run(List.of("qemu-img", "create", "-q", "-f", "qcow2", disk.toString(), "65M"));
         node.images.root = imageOf(disk);
@@ -148,7 +148,7 @@ class VmsTest {
     }
 
     @Test
-    void anEpochThatIsOverBeginsNothing() {
+    void aStaleRunEpochDoesNotStartTheVm() {
         plan(vm(1));
         server.awaitVm(ID, 1, "running", PATIENCE);
         plan(wanted(3, 3, DesiredState.STOPPED));
@@ -162,7 +162,7 @@ class VmsTest {
     }
 
     @Test
-    void aPausedVmStandsStillOverARestartOfTheAgent() throws Exception {
+    void aPausedVmStaysPausedAcrossAnAgentRestart() throws Exception {
         plan(vm(1));
         server.awaitVm(ID, 1, "running", PATIENCE);
         plan(wanted(1, 2, DesiredState.PAUSED));
@@ -208,7 +208,7 @@ class VmsTest {
 
     /** A lost disk is never recreated empty. */
     @Test
-    void aDiskThatIsGoneIsSaid() throws Exception {
+    void aMissingDiskIsReportedAndNotRecreated() throws Exception {
         plan(vm(1));
         server.awaitVm(ID, 1, "running", PATIENCE);
         plan(wanted(1, 2, DesiredState.STOPPED));
@@ -235,7 +235,7 @@ class VmsTest {
 
     /** A VM that is missing from the plan is not destroyed, and a cancelled start does not happen later. */
     @Test
-    void onlyAPlanThatSaysSoEndsAVm() {
+    void aVmOmittedFromThePlanKeepsRunning() {
         plan(vm(1));
         server.awaitVm(ID, 1, "running", PATIENCE);
         plan();
@@ -286,7 +286,7 @@ class VmsTest {
 
     /** Takes a snapshot of a running VM, uses it and deletes it. */
     @Test
-    void whatADiskHeldIsKeptGivenBackAndGivenToOthers() throws Exception {
+    void diskSnapshotsAreTakenClonedRevertedAndFreed() throws Exception {
         plan(vm(1));
         server.awaitVm(ID, 1, "running", PATIENCE);
         write(disk(), "first");
@@ -339,7 +339,7 @@ class VmsTest {
      * behind.
      */
     @Test
-    void aVmIsMadeOfATemplate() throws Exception {
+    void aVmIsCreatedFromATemplate() throws Exception {
         PlannedVm made = wanted(1, 1, DesiredState.STOPPED);
         plan(worked(made, List.of(), operation("op_1", Kind.CREATE, null, "tpl_1", null)));
         JobStatus failed = server.awaitJob("op_1", PATIENCE);

@@ -62,7 +62,7 @@ class VolumeJobsOnQemuTest extends NodeWithVolumes {
     /** Restic does not outlive the agent that feeds it, so a truncated backup is never stored as complete. */
     @Test
     @Tag("matrix")
-    void aKilledAgentTakesItsBackupAlong() throws Exception {
+    void killingTheAgentStopsItsBackupAndDoesNotBlockTheNext() throws Exception {
         Path store = Files.createDirectory(directory.resolve("store"));
         server.jobCredentials = JobCredentialsResponse.newBuilder()
                 .setRepositoryPassword(ByteString.copyFromUtf8("k".repeat(64)))

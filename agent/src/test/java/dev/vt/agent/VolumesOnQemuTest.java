@@ -78,7 +78,7 @@ class VolumesOnQemuTest extends NodeWithVolumes {
     /** Each check that rejects an attachment reports its own detail code. */
     @Test
     @Tag("matrix")
-    void whatMustNotBeAttachedIsNot() throws Exception {
+    void aMissingOrMismatchedVolumeIsNotAttached() throws Exception {
         plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE)));
         server.awaitVolume(A, "available", Duration.ofSeconds(60));
         plan(

@@ -112,7 +112,7 @@ class ResticEngineTest {
     /** Pruning frees the data of the pruned backups and nothing else. */
     @Test
     @Tag("matrix")
-    void whatIsForgottenIsFreed() throws Exception {
+    void forgettingABackupFreesItsData() throws Exception {
         engine.forget(repository(KEY), Set.of("bak_0"), new Cancellation());
         device = new byte[16 << 20];
         new Random(2).nextBytes(device);
@@ -192,7 +192,7 @@ class ResticEngineTest {
     }
 
     @Test
-    void whatIsNotThereIsNotUsable() {
+    void restoringAMissingBackupReportsNotUsable() {
         assertProblem(Problem.BACKUP_NOT_USABLE, () -> restore(KEY, TAG));
         backup(TAG, device);
         assertProblem(Problem.BACKUP_NOT_USABLE, () -> restore(KEY, "bak_2"));
@@ -221,7 +221,7 @@ class ResticEngineTest {
     }
 
     @Test
-    void aStoreThatIsNotThereIsNotMade() throws Exception {
+    void aMissingStoreDirectoryIsNotCreated() throws Exception {
         Files.delete(store);
         assertProblem(Problem.STORE_UNREACHABLE, () -> backup(TAG, device));
         assertThat(Files.exists(store)).isFalse();

@@ -27,7 +27,7 @@ class ResticErrorsTest {
             Fatal: the index and the packs thereof are damaged | ENGINE_FAILED
             panic: something else | ENGINE_FAILED
             """)
-    void wordsBecomeReasons(String printed, Problem problem) {
+    void errorOutputMapsToAProblem(String printed, Problem problem) {
         assertThat(ResticErrors.problem(printed)).isEqualTo(problem);
     }
 

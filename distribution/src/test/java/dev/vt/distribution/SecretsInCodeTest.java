@@ -76,7 +76,7 @@ class SecretsInCodeTest {
      * class.
      */
     @Test
-    void applyNeverDecryptsSe7() throws IOException {
+    void applyNeverDecrypts() throws IOException {
         Map<String, ClassModel> classes = classes("control", "eventlog", "eventlog-raft");
         List<String> apply = classes.keySet().stream()
                 .filter(name -> name.matches(".*(Projection|Decider|EventCodec|AggregateTable)(\\$.*)?")
@@ -111,7 +111,7 @@ class SecretsInCodeTest {
     }
 
     @Test
-    void whoTakesTheBytesOfASecretIsKnownSe7() throws IOException {
+    void onlyListedClassesRevealSecretBytes() throws IOException {
         Set<String> found = new TreeSet<>();
         classes("manifest", "control", "cli", "distribution").forEach((name, model) -> {
             for (PoolEntry entry : model.constantPool()) {

@@ -259,7 +259,7 @@ class EdgeTest {
 
     /** Whenever the edge cannot apply a change, it asks for the full table. */
     @Test
-    void aChangeOfWhatIsNotThereEndsInTheWholeTable() throws Exception {
+    void aChangeWithAnUnknownBaseTriggersAFullTable() throws Exception {
         control.send(table(5));
         try (Edge edge = start()) {
             assertThat(control.await(FromEdge::hasHello).getHello().getTakesChanges())

@@ -65,7 +65,7 @@ class WriteStatementTest {
                 "DELETE FROM apps; DELETE FROM envs",
                 "TRUNCATE apps"
             })
-    void whatMayTouchAnotherTableKeepsItsPlaceAmongAll(String sql) {
+    void aStatementThatMayTouchOtherTablesIsNotReordered(String sql) {
         assertThat(new WriteStatement(sql).table()).isNull();
         assertThat(new WriteStatement(sql).sizes()).containsExactly(1);
     }

@@ -139,7 +139,7 @@ class CertificateRenewalTest {
     }
 
     @Test
-    void whoEnrolsAgainAsksWithTheSameKeyUntilTheAnswerIsSaved() throws Exception {
+    void enrollmentReusesItsKeyUntilTheCertificateIsSaved() throws Exception {
         MemberFiles files = new MemberFiles(directory);
         assertThat(files.isEnrolling()).isFalse();
         KeyPair asked = files.enrollingKeyPair();
@@ -192,7 +192,7 @@ class CertificateRenewalTest {
 
     /** If the response is lost or the process is killed while waiting, the request is repeated with the same key. */
     @Test
-    void aKeyThatAskedOnceAsksAgain() throws IOException {
+    void anInterruptedRenewalReusesItsKey() throws IOException {
         KeyPair kept = files().nextKeyPair();
         CurrentIdentity identity = CurrentIdentity.open(files());
         X509Certificate old = identity.certificate();
@@ -245,7 +245,7 @@ class CertificateRenewalTest {
     }
 
     @Test
-    void whatFailsIsACondition() {
+    void aFailedRenewalIsAConditionUntilItSucceeds() {
         CurrentIdentity identity = CurrentIdentity.open(files());
         X509Certificate old = identity.certificate();
         BlockingQueue<String> failures = new LinkedBlockingQueue<>();
@@ -266,7 +266,7 @@ class CertificateRenewalTest {
     }
 
     @Test
-    void oneThatEndedIsRenewedForSevenDays() throws IOException {
+    void anExpiredCertificateIsRenewedWithinSevenDays() throws IOException {
         enrol(Duration.ofDays(-6));
         CurrentIdentity identity = CurrentIdentity.open(files());
         X509Certificate old = identity.certificate();
@@ -277,7 +277,7 @@ class CertificateRenewalTest {
     }
 
     @Test
-    void afterThatItSaysHowToEnrolAgainAndAsksNobody() throws IOException {
+    void afterSevenDaysRenewalStopsAndReportsHowToEnroll() throws IOException {
         enrol(Duration.ofDays(-8));
         assertThat(CertificateRenewal.isBeyondRenewal(files(), Instant.now())).isTrue();
         try (CertificateRenewal renewal = renewal(CurrentIdentity.open(files()), this::sign)) {
@@ -293,7 +293,7 @@ class CertificateRenewalTest {
      * is removed.
      */
     @Test
-    void anotherAuthorityIsTakenWithoutARestart() throws IOException {
+    void aNewCaIsAdoptedWithoutARestart() throws IOException {
         enrol(Duration.ofDays(30));
         CurrentIdentity identity = CurrentIdentity.open(files());
         X509Certificate first = identity.certificate();

@@ -29,7 +29,7 @@ class ImageReferenceTest {
     }
 
     @Test
-    void whatIsNoReferenceIsRefused() {
+    void malformedReferencesAreRefused() {
         for (String text : new String[] {
             "",
             ":v1",

@@ -24,7 +24,7 @@ class HostnameTest {
 
     @ParameterizedTest
     @CsvSource({"Shop.Example.COM,shop.example.com", "shop.example.,shop.example", "1.2.3.example,1.2.3.example"})
-    void namesBecomeLowerCaseWithoutTrailingDotR1(String given, String normal) {
+    void namesBecomeLowerCaseWithoutTrailingDot(String given, String normal) {
         assertThat(Hostname.normalize(given)).contains(normal);
     }
 
@@ -52,12 +52,12 @@ class HostnameTest {
                 "\u212a.example",
                 "a.example:443"
             })
-    void whatIsNoHostnameIsRefusedR1(String given) {
+    void invalidHostnamesAreRefused(String given) {
         assertThat(Hostname.normalize(given)).isEmpty();
     }
 
     @Test
-    void lengthsAreThoseOfDnsR1() {
+    void lengthsAreThoseOfDns() {
         String label = "a".repeat(63);
         assertThat(Hostname.normalize(label + ".example")).isPresent();
         assertThat(Hostname.normalize(label + "a.example")).isEmpty();
@@ -67,19 +67,19 @@ class HostnameTest {
     }
 
     @Property(tries = 3000)
-    void normalizingIsIdempotentR1(@ForAll("nearlyNames") String name) {
+    void normalizingIsIdempotent(@ForAll("nearlyNames") String name) {
         Hostname.normalize(name)
                 .ifPresent(once -> assertThat(Hostname.normalize(once)).contains(once));
     }
 
     @Property(tries = 3000)
-    void aHostnameIsNeverAnIpLiteralR1(@ForAll("nearlyNames") String name) {
+    void aHostnameIsNeverAnIpLiteral(@ForAll("nearlyNames") String name) {
         Hostname.normalize(name)
                 .ifPresent(once -> assertThat(Hostname.isIpLiteral(once)).isFalse());
     }
 
     @Property(tries = 1000)
-    void noAddressIsAHostnameR1(@ForAll byte[] random) throws UnknownHostException {
+    void noAddressIsAHostname(@ForAll byte[] random) throws UnknownHostException {
         byte[] six = new byte[16];
         System.arraycopy(random, 0, six, 0, Math.min(random.length, 16));
         byte[] four = Arrays.copyOf(six, 4);

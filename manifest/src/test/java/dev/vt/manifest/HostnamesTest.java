@@ -53,7 +53,7 @@ class HostnamesTest {
                 "a.example:443",
                 "\u202ea.example"
             })
-    void whatIsNoNameIsRefused(String given) {
+    void invalidHostnamesAreRefused(String given) {
         assertThat(Hostnames.normalize(given)).isEmpty();
     }
 

@@ -49,7 +49,7 @@ class PollerTest {
     }
 
     @Test
-    void moreDescriptorsThanAllowedAreAWishOnly() {
+    void adjustingProcessLimitsDoesNotFail() {
         assertThat(ThisProcess.raiseOpenFiles(1)).isPositive();
         ThisProcess.lowerThreadPriority(0);
     }

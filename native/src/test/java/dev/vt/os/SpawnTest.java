@@ -46,7 +46,7 @@ class SpawnTest {
     }
 
     @Test
-    void oneThatTakesTooLongIsKilled() throws Exception {
+    void aChildIsKilledAtItsTimeout() throws Exception {
         run(List.of(), Duration.ofMillis(50), "sleep", "600");
         for (ProcessHandle child : ProcessHandle.current().children().toList()) {
             child.onExit().get(1, TimeUnit.MINUTES);
@@ -54,7 +54,7 @@ class SpawnTest {
     }
 
     @Test
-    void whatCannotStartIsNamed() {
+    void aSpawnFailureNamesItsCause() {
         assertThatThrownBy(() -> run("no-such-program"))
                 .isInstanceOf(ErrnoException.class)
                 .hasMessageContaining("no-such-program");

@@ -76,7 +76,7 @@ class StreamSocketsTest {
     }
 
     @Test
-    void refusedConnectSaysSo() throws Exception {
+    void aRefusedConnectionIsReported() throws Exception {
         int listener = listen(0);
         int port = sockets.localAddress(listener).getPort();
         open.remove(listener);

@@ -387,7 +387,7 @@ public abstract class VmDriverContract {
 
     /** A restored VM has the memory and disks of the original, but not its identity. */
     @Test
-    void aRunningVmIsSavedAndGoesOnAsAnother(@TempDir Path directory) throws Exception {
+    void aRunningVmIsSnapshottedAndRestoredUnderANewIdentity(@TempDir Path directory) throws Exception {
         Path target = directory.resolve("snapshot");
         if (refusedWithout(Capability.FULL_SNAPSHOT, () -> driver.snapshot(id, Contents.FULL, target))) {
             return;
@@ -491,7 +491,7 @@ public abstract class VmDriverContract {
 
     /** After a migration both sides have the VM, and either can resume it. */
     @Test
-    void aRunningVmThatWasTakenElsewhereCanGoOnWhereItWas(@TempDir Path directory) throws Exception {
+    void aMigratedVmCanResumeOnItsSource(@TempDir Path directory) throws Exception {
         move(directory, false);
     }
 
@@ -549,7 +549,7 @@ public abstract class VmDriverContract {
     /** The guest survives a driver crash during any operation, and the next driver has full control of it. */
     @Test
     @Tag("matrix")
-    void aVmWhoseDriverDiesJustBeforeItIsElsewhereGoesOnAndCanBeSentAgain(@TempDir Path directory) throws Exception {
+    void aVmSurvivesADriverCrashLateInAMigrationAndMigratesAgain(@TempDir Path directory) throws Exception {
         if (!driver.selfTest().can(Capability.LIVE_MIGRATION)) {
             return;
         }

@@ -38,7 +38,7 @@ class InPlaceTest {
     }
 
     @Test
-    void itStartsOnTheNodeThatHoldsTheVolume() {
+    void anInstanceStartsOnTheNodeOfItsVolume() {
         assertThat(world.running(db))
                 .singleElement()
                 .extracting(instance -> instance.node)
@@ -102,7 +102,7 @@ class InPlaceTest {
     }
 
     @Test
-    void volumesOnTwoNodesAreAConstraintNobodyCanMeet() {
+    void volumesOnTwoNodesBlockThePlacement() {
         world.scale(db, 0);
         world.converge();
         db.volumes = List.of("vol_1", "vol_2");

@@ -75,7 +75,7 @@ class PlacementTest {
     }
 
     @Test
-    void whatTheSelfTestPublishesCountsIfItIsLarger() {
+    void aLargerOverheadFromTheSelfTestIsUsed() {
         World.Node node = world.roomyFor("node_a", 300);
         node.drivers = List.of(new NodeView.DriverView("qemu", 150 * World.MIB));
         world.group("env_1", "web");

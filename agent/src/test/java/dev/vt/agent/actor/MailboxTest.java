@@ -23,7 +23,7 @@ class MailboxTest {
     }
 
     @Test
-    void takeEndsWhenItsTimeHasCome() throws Exception {
+    void takeReturnsEmptyAtItsDeadline() throws Exception {
         AtomicReference<Optional<String>> taken = new AtomicReference<>();
         Instant until = timeline.instant().plusSeconds(5);
         Thread taker = Thread.ofVirtual().start(() -> {
@@ -60,7 +60,7 @@ class MailboxTest {
     }
 
     @Test
-    void whatMustArriveDoesSoThoughItsSenderIsInterrupted() throws Exception {
+    void putUninterruptiblyDeliversFromAnInterruptedThread() throws Exception {
         Thread.currentThread().interrupt();
         assertThat(mailbox.send("a")).isFalse();
         assertThat(mailbox.putUninterruptibly("b")).isTrue();
@@ -69,7 +69,7 @@ class MailboxTest {
     }
 
     @Test
-    void aReplacementTakesThePlaceOfWhatItMakesPointless() throws Exception {
+    void replaceRemovesSupersededMessages() throws Exception {
         mailbox.put("plan 1");
         mailbox.put("other");
         mailbox.replace(message -> message.startsWith("plan"), "plan 2");
@@ -89,7 +89,7 @@ class MailboxTest {
     }
 
     @Test
-    void aMessageThatIsGivenBackIsTheNextOneAndHoldsNoEndUp() throws Exception {
+    void aMessagePutBackIsTakenNext() throws Exception {
         mailbox.put("a");
         mailbox.put("b");
         mailbox.putBack(mailbox.take(Instant.MAX).orElseThrow());

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BackgroundTaskTest {
     @Test
-    void whoeverWaitsGetsTheFailure() {
+    void awaitRethrowsTheFailureOfTheTask() {
         try (BackgroundTask work = BackgroundTask.start("fails", () -> {
             throw new BootException("network_setup_failed", "guard", null);
         })) {
@@ -18,7 +18,7 @@ class BackgroundTaskTest {
     }
 
     @Test
-    void nothingGoesOnAfterTheClose() {
+    void closeWaitsForTheTaskEvenWhenInterrupted() {
         Thread closing = Thread.currentThread();
         AtomicBoolean done = new AtomicBoolean();
         BackgroundTask work = BackgroundTask.start("slow", () -> {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StandbyShapeTest {
     @Test
-    void memoryIsAllThatHasToBeSaid() {
+    void onlyMemoryIsRequired() {
         assertThat(StandbyShape.parse("memory=256Mi"))
                 .isEqualTo(new StandbyShape(1, "qemu", Optional.empty(), 1, 256L << 20));
         assertThat(StandbyShape.parse("count=3,vcpus=2,kernel=vtk-1,driver=sim,memory=1Gi"))
@@ -32,7 +32,7 @@ class StandbyShapeTest {
                 "memory=256Mi,|must be KEY=VALUE",
                 "memory=256Mi,cpu=1|count, driver, kernel, memory, vcpus"
             })
-    void saysWhatIsWrong(String text, String problem) {
+    void anInvalidShapeIsRefusedWithItsCause(String text, String problem) {
         assertThatThrownBy(() -> StandbyShape.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(problem);

@@ -79,7 +79,7 @@ class NodeBundlesTest {
     }
 
     @Test
-    void whatAKeyOfTheNodeSignedIsBootedUntilTheKeyIsRemoved() throws Exception {
+    void aSignedBundleBootsUntilItsKeyIsRemoved() throws Exception {
         Path bundle = signed("vtk-2", trusted, 1);
         assertThat(bundles.bundle(Optional.empty())).isEqualTo(own);
         assertThat(bundles.observed().at("/bundles/vtk-2").asText()).isEqualTo("ready");
@@ -91,7 +91,7 @@ class NodeBundlesTest {
     }
 
     @Test
-    void whatAnAttackerMadeChangedOrRenamedIsNot() throws Exception {
+    void forgedModifiedOrRenamedBundlesAreNotBooted() throws Exception {
         signed("vtk-foreign", newKey(), 1);
         assertNotBooted("vtk-foreign", "signature_rejected");
         Path changed = signed("vtk-changed", trusted, 1).resolve("bundle.json");
@@ -114,7 +114,7 @@ class NodeBundlesTest {
     }
 
     @Test
-    void whatCannotWorkIsNotTried() throws Exception {
+    void missingIncompleteOrIncompatibleBundlesAreNotBooted() throws Exception {
         assertNotBooted("vtk-2", "missing");
         Files.writeString(signed("vtk-2", trusted, 1).resolve("vmlinux"), "ker");
         assertNotBooted("vtk-2", "incomplete");

@@ -19,7 +19,7 @@ class IsoImageTest {
     Path directory;
 
     @Test
-    void othersReadWhatIsInIt() throws Exception {
+    void isoinfoReadsEveryFile() throws Exception {
         SortedMap<String, byte[]> files = new TreeMap<>(Map.of(
                 "empty",
                 new byte[0],

@@ -14,7 +14,7 @@ class ScratchDisksTest {
     private static final long SIZE = 4L << 30;
 
     @Test
-    void eachIsAnEmptyFileSystemOfItsSizeAndTakesHardlyAnyRoom(@TempDir Path directory) throws Exception {
+    void scratchDisksAreEmptySparseFileSystems(@TempDir Path directory) throws Exception {
         ScratchDisks disks = new ScratchDisks(directory);
         Path first = disks.create("inst_1", SIZE);
         Files.write(first, new byte[] {1}); // data from one boot must not survive to the next

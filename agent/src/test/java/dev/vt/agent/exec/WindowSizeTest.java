@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class WindowSizeTest {
     /** Dragging a window for a second causes at most 30 redraws, the last one at the final size. */
     @Test
-    void manySizesBecomeFewAndTheLastOneIsAmongThem() throws InterruptedException {
+    void resizesAreCoalescedAndTheLastOneIsDelivered() throws InterruptedException {
         Told guest = new Told();
         WindowSize size = new WindowSize(guest);
         long begun = System.nanoTime();

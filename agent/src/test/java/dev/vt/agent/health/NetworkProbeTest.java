@@ -54,7 +54,7 @@ class NetworkProbeTest {
     }
 
     @Test
-    void whoDoesNotAnswerInTimeIsNotHealthy() throws Exception {
+    void anHttpCheckFailsOnTimeout() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 1, LOOPBACK)) {
             assertThat(probe.check(spec(), health("tcp", silent.getLocalPort()), Optional.empty()))
                     .isEmpty();

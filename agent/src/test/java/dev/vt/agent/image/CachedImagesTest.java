@@ -97,7 +97,7 @@ class CachedImagesTest {
     }
 
     @Test
-    void whatIsWrongWithTheImageIsWrongEverywhere() {
+    void anUnsupportedImageIsNotRetriedOnOtherServers() {
         registries.failing.put("b:8440/acme/web", ImageFailure.UNSUPPORTED);
         assertThatThrownBy(() -> pull("b:8440", "a:8440")).isInstanceOf(BootException.class);
         assertThat(registries.asked).hasSize(1);

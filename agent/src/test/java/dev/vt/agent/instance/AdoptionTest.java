@@ -35,7 +35,7 @@ class AdoptionTest extends SimulatedInstances {
 
     /** If the agent crashes during a boot, the next agent completes it. */
     @Test
-    void anAgentThatDiesWhileBootingGoesOnWithTheSameGuest() throws Exception {
+    void aNewAgentResumesAnInterruptedBootWithTheSameGuest() throws Exception {
         script.guests(id -> GuestScript.healthy().startingAfter(Duration.ofMillis(300)));
         instances.desire(Workloads.of(ID).running(1));
         Await.until("configured", this::channelOpen);
@@ -88,7 +88,7 @@ class AdoptionTest extends SimulatedInstances {
     }
 
     @Test
-    void anAgentThatDiesWhileStoppingGoesOnStopping() throws Exception {
+    void aNewAgentCompletesAnInterruptedStop() throws Exception {
         script.guests(id -> GuestScript.healthy().ignoringStop());
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class FastStartsTest extends SimulatedInstances {
     /** The standby VM becomes the instance, and the pool is refilled. */
     @Test
-    void anInstanceBeginsInAVmThatWaits() throws Exception {
+    void anInstanceStartsInAStandbyVm() throws Exception {
         beginWithStandbys(2);
         startFromSnapshot(ID);
         assertThat(marks(ID)).containsKeys("standby", "hello", "config").doesNotContainKey("restored");
@@ -127,7 +127,7 @@ class FastStartsTest extends SimulatedInstances {
 
     /** A failed restore is counted and falls back to a cold boot, without affecting the instance's status. */
     @Test
-    void aRestoreThatFailsIsAColdBootAndTheSnapshotIsMadeAnew() {
+    void aFailedRestoreFallsBackToAColdBootAndRecreatesTheSnapshot() {
         startFromSnapshot(ID);
         awaitSnapshot();
         script.fail("restore", 1, OTHER_ID, Kind.TRANSIENT, "snapshot");
@@ -150,7 +150,7 @@ class FastStartsTest extends SimulatedInstances {
     }
 
     @Test
-    void whatIsToStartColdMakesNoSnapshot() {
+    void aColdStartCreatesNoSnapshot() {
         instances.desire(Workloads.of(ID).start("cold").running(1));
         awaitPhase(Phase.STARTING);
         Await.until("counted", () -> snapshots.counts().cold() == 1);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class InstanceActorTest extends SimulatedInstances {
     /** A pause for a disk copy ends at its limit, or when the instance must stop. */
     @Test
-    void aVmThatIsHeldStillGoesOn() throws Exception {
+    void aPausedVmIsAlwaysResumedOrStopped() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);
         GuestAccess.Pause first = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
@@ -60,7 +60,7 @@ class InstanceActorTest extends SimulatedInstances {
 
     /** A VM's actor sends both messages back to back after the VM has migrated away. */
     @Test
-    void oneThatHasJustBeenToldToStopIsForgotten() throws Exception {
+    void aStoppingInstanceCanBeForgotten() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);
         instances.desire(Workloads.of(ID).desired(2, DesiredState.STOPPED));
@@ -70,7 +70,7 @@ class InstanceActorTest extends SimulatedInstances {
 
     /** The previous agent crashed during a disk copy and left the VM paused. */
     @Test
-    void aVmThatWasLeftStandingStillIsAdoptedAndGoesOn() throws Exception {
+    void aVmLeftPausedIsAdoptedAndResumed() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);
         new SimDriver(host).pause(ID);
@@ -378,7 +378,7 @@ class InstanceActorTest extends SimulatedInstances {
     }
 
     @Test
-    void whatWaitedForAServerGoesOnWhenAPlanComes() {
+    void aNewPlanEndsTheBackoffForUnreachableServers() {
         secretsProblem = Optional.of("servers_unreachable");
         instances.desire(Workloads.of(ID).secrets("secver_1").running(1));
         awaitPhase(Phase.BACKOFF);

@@ -71,7 +71,7 @@ class RestartPolicyTest {
     }
 
     @Test
-    void whatCannotGetBetterIsNotTriedAgain() {
+    void permanentFailuresAreNotRetried() {
         for (String detail : new String[] {"digest_mismatch", "unsupported"}) {
             assertThat(decide("always", RestartHistory.NONE, new PlatformFailure("image_pull_failed", detail)))
                     .isInstanceOf(Decision.Fail.class);

@@ -82,7 +82,7 @@ class LogStoreTest {
 
     /** A failing disk loses lines and has no other effect. A gap marks them once it recovers. */
     @Test
-    void aLogDiskThatFailsLosesLinesAndSaysSo() throws Exception {
+    void aFailingLogDiskDropsLinesAndReportsTheGap() throws Exception {
         LogStore store = store();
         Files.writeString(directory.resolve("inst_1"), "in the way");
         store.append(ORIGIN, "boot_1", List.of(line(1, "a"), line(2, "b")));
@@ -101,7 +101,7 @@ class LogStoreTest {
     }
 
     @Test
-    void whatTheGuestRepeatsAfterAResyncIsStoredOnce() throws Exception {
+    void linesRepeatedAfterAResyncAreStoredOnce() throws Exception {
         LogStore store = store();
         store.append(ORIGIN, "boot_1", List.of(line(1, "a"), line(2, "b")));
         store.append(ORIGIN, "boot_1", List.of(line(2, "b"), line(3, "c")));
@@ -306,7 +306,7 @@ class LogStoreTest {
 
     /** Delivered plus dropped lines equal the emitted lines, and the gap is at the position of the loss. */
     @Test
-    void whatComesTooFastIsAGapAndTheRestIsThere() throws Exception {
+    void linesOverTheRateLimitBecomeGaps() throws Exception {
         LogStore store = store(new LogLimits(ENOUGH, ENOUGH, 100, 1000, ENOUGH));
         long emitted = 0;
         for (int batch = 0; batch < 20; batch++) {

@@ -118,7 +118,7 @@ class CollectorCredentialsTest {
     }
 
     @Test
-    void whatIsNoHeaderIsRefusedWithoutQuotingIt() throws IOException {
+    void anInvalidHeaderIsRefusedWithoutQuotingIt() throws IOException {
         assertThat(new CollectorCredentials(
                                 "a", Map.of("A_HEADERS", "X-Scope: 1\n\nAuthorization:Bearer a b\n".getBytes(UTF_8)))
                         .headers())

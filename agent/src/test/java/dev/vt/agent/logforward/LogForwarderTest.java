@@ -198,7 +198,7 @@ class LogForwarderTest {
 
     /** The socket buffers fill and forwarding stalls, but the workload's lines are still stored. */
     @Test
-    void aCollectorThatReadsNothingStopsNobodyAndIsLeft() throws Exception {
+    void aStalledCollectorIsDisconnectedWithoutBlockingWriters() throws Exception {
         LogStore store = store();
         String text = "x".repeat(10_000);
         try (ServerSocket collector = listen()) {

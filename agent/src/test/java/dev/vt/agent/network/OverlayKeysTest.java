@@ -37,7 +37,7 @@ class OverlayKeysTest {
     }
 
     @Test
-    void itMakesAnotherKeyWhenAskedAndUsesItFromItsMomentOnWhateverHappensBetween() throws Exception {
+    void aRotatedKeyIsCreatedOnceAndActivatedAtItsStartTime() throws Exception {
         OwnKey asked = new OwnKey(first.toString(), 1, 2, null);
         keys().prepare(new OwnKey(first.toString(), 1, 1, null));
         assertThat(keys().next()).isEmpty();

@@ -63,7 +63,7 @@ class PlanDocumentTest {
     }
 
     @Test
-    void whatIsNoPlanIsRefusedWhole() {
+    void aPlanWithoutARequiredFieldIsRefused() {
         for (String field :
                 List.of("spec_version", "cluster_id", "node_id", "plan_id", "cursor_event_id", "instances")) {
             ObjectNode broken = plan.deepCopy();

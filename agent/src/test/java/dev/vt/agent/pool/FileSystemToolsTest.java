@@ -33,7 +33,7 @@ class FileSystemToolsTest {
     }
 
     @Test
-    void makesASoundFileSystemWithTheUuidThatTakesLittleRoom() throws Exception {
+    void createsAValidSparseFileSystemWithTheUuid() throws Exception {
         tools.makeExt4(device, UUID);
         assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device.toString())))
                 .contains(UUID);

@@ -151,7 +151,7 @@ class ImageDisksTest {
     }
 
     @Test
-    void whatIsNoWholeDiskIsRefused() throws Exception {
+    void aTruncatedOrDamagedDiskIsRefused() throws Exception {
         byte[] whole = Files.readAllBytes(qcow2(disk(), "-c"));
         assertRefused(Arrays.copyOf(whole, whole.length / 2), "truncated");
         assertRefused(Arrays.copyOf(whole, 200), "truncated");

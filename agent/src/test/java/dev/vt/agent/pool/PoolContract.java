@@ -40,7 +40,7 @@ abstract class PoolContract {
 
     /** This also holds where a previous volume had data. */
     @Test
-    void aNewDeviceReadsZeroWhoeverHadTheBlocksBefore() throws Exception {
+    void aRecreatedDeviceContainsOnlyZeros() throws Exception {
         create(pool);
         write(device(), SIZE - 8, "secret of the owner before");
         pool.delete(VOLUME);
@@ -51,7 +51,7 @@ abstract class PoolContract {
     }
 
     @Test
-    void whatIsNotCommittedIsNotThere() throws Exception {
+    void anUncommittedDeviceIsDiscarded() throws Exception {
         try (StagedDevice staged = pool.stage(VOLUME, SIZE)) {
             write(staged.path(), 0, "half");
             assertThat(pool.device(VOLUME)).isEmpty();
@@ -95,7 +95,7 @@ abstract class PoolContract {
 
     /** A snapshot of an empty terabyte takes no space. */
     @Test
-    void snapshotOfAnEmptyDeviceTakesNoRoom() throws Exception {
+    void snapshotOfASparseDeviceStaysSparse() throws Exception {
         try (StagedDevice staged = pool.stage(VOLUME, 1L << 40)) {
             write(staged.path(), 1L << 39, "one block");
             staged.commit();
@@ -146,7 +146,7 @@ abstract class PoolContract {
     }
 
     @Test
-    void whatIsNotThereIsSaidSo() {
+    void aMissingDeviceIsReportedAsNotOnNode() {
         assertProblem(Problem.NOT_ON_NODE, () -> pool.size(VOLUME));
         assertProblem(Problem.NOT_ON_NODE, () -> pool.isFree(VOLUME));
         assertProblem(Problem.NOT_ON_NODE, () -> pool.takeSnapshot(VOLUME, SNAPSHOT, () -> false));

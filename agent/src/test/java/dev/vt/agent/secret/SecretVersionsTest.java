@@ -63,7 +63,7 @@ class SecretVersionsTest {
     }
 
     @Test
-    void withoutServerAndCopyItSaysSo() {
+    void anUncachedVersionWithoutAServerReportsServersUnreachable() {
         server.clear();
         assertThatThrownBy(() -> secrets().prepare("inst_1", "secver_1"))
                 .isInstanceOfSatisfying(

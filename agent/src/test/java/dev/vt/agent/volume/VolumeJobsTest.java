@@ -102,7 +102,7 @@ class VolumeJobsTest {
 
     /** An operator has moved another node's disk into this node. */
     @Test
-    void aDeviceThatWasBroughtHereIsLookedAt() throws Exception {
+    void anAdoptedDeviceIsCheckedForItsUuidAndSize() throws Exception {
         node.start();
         makeVolume();
         String other = "vol_0000000000000000000000000c";
@@ -176,7 +176,7 @@ class VolumeJobsTest {
     }
 
     @Test
-    void whatAJobNeedsAndIsNotThereIsItsReason() throws Exception {
+    void aJobReportsItsMissingSnapshotStoreOrBackup() throws Exception {
         node.start();
         makeVolume();
         assertThat(run(backup("bak_1", "snap_9")).getReasonCode()).isEqualTo("snapshot_missing");
@@ -198,7 +198,7 @@ class VolumeJobsTest {
 
     /** A job runs once. Requesting it again resends its result. */
     @Test
-    void aJobRunsOnceAndItsEndIsToldUntilItIsHeard() throws Exception {
+    void aJobRunsOnceAndResendsItsResultUntilAcknowledged() throws Exception {
         node.start();
         makeVolume();
         server.acknowledging = false;
@@ -348,7 +348,7 @@ class VolumeJobsTest {
 
     /** The server has not yet learned that the volume was created, and requests creation again. */
     @Test
-    void whatWasMadeIsNotMadeAgain() throws Exception {
+    void aLostDeviceIsNotRecreated() throws Exception {
         node.start();
         makeVolume();
         Files.delete(device(A));

@@ -76,7 +76,7 @@ class TableApplierTest {
 
     /** A full or missing disk does not prevent a table from being served. */
     @Test
-    void aTableThatCannotBeKeptIsInForceAllTheSame() throws Exception {
+    void aTableThatCannotBeSavedIsStillApplied() throws Exception {
         assertThat(apply(table(5, 80)).revision()).isEqualTo(5);
         try (var kept = Files.list(directory.resolve("tables"))) {
             for (Path file : kept.toList()) {
@@ -93,7 +93,7 @@ class TableApplierTest {
     }
 
     @Test
-    void whatNewerServersSayBesidesIsPassedOverWhereverItStands() {
+    void unknownFieldsAreIgnoredInAnyPosition() {
         String json = new String(table(5, 80), StandardCharsets.UTF_8);
         String more = "\"more\":{\"routes\":[{\"deep\":[1]}]}";
         for (String said : new String[] {
@@ -107,7 +107,7 @@ class TableApplierTest {
     }
 
     @Test
-    void whatIsNoTableLeavesTheOldOneInForce() {
+    void aMalformedTableLeavesTheOldOneActive() {
         apply(table(5, 80));
         String good = new String(table(6, 81), StandardCharsets.UTF_8);
         for (String bad : new String[] {
@@ -166,7 +166,7 @@ class TableApplierTest {
 
     /** Simulates a restart with a saved table that is newer than the connected server's. */
     @Test
-    void anOlderTableIsNotPutInForceAndIsWhatTheNextChangeIsMadeTo() throws Exception {
+    void anOlderTableIsNotAppliedButIsTheBaseOfTheNextChange() throws Exception {
         EdgeTable old = Tables.revision(5).tcp("rt_a", port, 80).build();
         EdgeTable next = Tables.revision(10)
                 .tcp("rt_a", port, 80)

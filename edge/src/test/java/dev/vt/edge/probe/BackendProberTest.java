@@ -61,7 +61,7 @@ class BackendProberTest {
     }
 
     @Test
-    void whatProbesFoundIsForgottenOnceServersTellAgain() throws Exception {
+    void probeResultsAreClearedWhenProbingStops() throws Exception {
         Route route = route("off", freePort());
         try (BackendProber prober = prober(route)) {
             await(() -> route.backends().getFirst().state().isOut(System.nanoTime()));

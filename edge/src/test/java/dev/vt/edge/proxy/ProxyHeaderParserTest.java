@@ -28,7 +28,7 @@ class ProxyHeaderParserTest {
     }
 
     @Test
-    void whatTheEdgeWritesItReadsWithAllTlvsAtAnyCut() {
+    void aHeaderWithAllTlvsRoundTripsAtAnySplit() {
         byte[] header = header(EnumSet.allOf(ProxyTlv.class));
         byte[] more = Arrays.copyOf(header, header.length + 20);
         for (int n = 0; n < header.length; n++) {
@@ -58,7 +58,7 @@ class ProxyHeaderParserTest {
     }
 
     @Test
-    void whatIsNoHeaderIsRefusedAtItsFirstWrongByte() {
+    void anInvalidHeaderIsRefusedAtItsFirstWrongByte() {
         assertThat(parse(new byte[] {0x16})).isInstanceOf(Preamble.Bad.class);
         assertThat(parse(new byte[] {0x0d, 0x0a, 0x0d, 0x0b})).isInstanceOf(Preamble.Bad.class);
         byte[] version3 = ProxyHeader.local();
@@ -76,7 +76,7 @@ class ProxyHeaderParserTest {
     }
 
     @Test
-    void blocksHoldWhatBeginsLikeThem() {
+    void anAddressBlockContainsAddressesWithItsPrefix() {
         AddressBlock block = AddressBlock.parse("2001:db8:8::/45");
         assertThat(block.contains(InetAddress.ofLiteral("2001:db8:f::1"))).isTrue();
         assertThat(block.contains(InetAddress.ofLiteral("2001:db8:10::1"))).isFalse();

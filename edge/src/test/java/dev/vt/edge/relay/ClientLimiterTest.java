@@ -38,7 +38,7 @@ class ClientLimiterTest {
     }
 
     @Test
-    void whoHasNoneIsForgottenAfterASecond() {
+    void aClientWithoutConnectionsIsForgottenAfterASecond() {
         ClientLimiter limiter = new ClientLimiter(3, 2);
         limiter.tryOpen(CLIENT, 0);
         limiter.sweep(2 * SECOND);

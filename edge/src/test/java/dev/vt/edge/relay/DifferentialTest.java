@@ -72,7 +72,7 @@ class DifferentialTest {
     }
 
     @Test
-    void toT6HellosGoWhereRivalsSendThemOrNowhere() throws Exception {
+    void hellosAreRoutedAsByHaproxyAndNginxOrRefused() throws Exception {
         Map<String, String> wrong = new LinkedHashMap<>();
         Map<String, String> onlyHere = new LinkedHashMap<>();
         for (Map.Entry<String, byte[]> hello : hellos().entrySet()) {

@@ -32,7 +32,7 @@ class FirstBytesTest {
     }
 
     @Test
-    void whatFollowsAHeaderStays() {
+    void bytesAfterADroppedHeaderAreRetained() {
         FirstBytes first = new FirstBytes();
         first.append(ByteBuffer.wrap(new byte[] {0, 1, 2, 3, 4}), 1, 4);
         first.dropFirst(3);

@@ -70,7 +70,7 @@ class RelayHazardsTest {
 
     /** Buffering between a sender and stalled readers is bounded, and other connections are not delayed. */
     @Test
-    void stalledReadersHoldLittleAndDelayNobody() throws Exception {
+    void stalledReadersBufferLittleAndDoNotDelayOtherClients() throws Exception {
         AtomicLong written = new AtomicLong();
         CountDownLatch all = new CountDownLatch(20);
         try (TestBackend flood = new TestBackend((socket, in, out) -> {
@@ -365,7 +365,7 @@ class RelayHazardsTest {
 
     /** At the edge's connection limit accepting pauses. The client waits, and is served when a connection closes. */
     @Test
-    void fullEdgePausesAcceptingAndGoesOn() throws Exception {
+    void aFullEdgePausesAndResumesAccepting() throws Exception {
         try (RelayFixture small = new RelayFixture(
                         RelaySettings.standard(RelayFixture.LOOPBACK).within(new Limits(2, 100, 100, 100)));
                 TestBackend echo = TestBackend.echo("A")) {

@@ -20,7 +20,7 @@ class RelayMovesTest {
     private static final int CONNECTIONS = 500;
 
     @Test
-    void aHostnameThatMovesTenThousandTimesUnderLoadLeadsToWhoHasIt() throws Exception {
+    void aHostnameThatMovesTenThousandTimesUnderLoadReachesItsCurrentOwner() throws Exception {
         int port = RelayFixture.freePort();
         byte[] hello = Hellos.ofJava("shop.example");
         AtomicBoolean done = new AtomicBoolean();

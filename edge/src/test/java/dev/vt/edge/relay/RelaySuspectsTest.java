@@ -17,7 +17,7 @@ class RelaySuspectsTest {
     private static final Duration TIMEOUT = Duration.ofMillis(300);
 
     @Test
-    void oneClientsWaitTakesOutAllThatTheNodeHadUntilItAnswersAgain() throws Exception {
+    void oneConnectTimeoutEjectsAllBackendsOfTheNodeUntilTheyRespond() throws Exception {
         int port = RelayFixture.freePort();
         byte[] hello = Hellos.ofJava("a.example");
         try (Blackhole gone = new Blackhole();

@@ -281,7 +281,7 @@ class RelayTest {
     }
 
     @Test
-    void oneSideMayFinishWhileTheOtherGoesOn() throws Exception {
+    void aHalfClosedConnectionStillCarriesTheResponse() throws Exception {
         try (TestBackend late = new TestBackend((socket, in, out) -> {
             byte[] all = in.readAllBytes();
             out.write(all);
@@ -412,7 +412,7 @@ class RelayTest {
     }
 
     @Test
-    void deletedListenerTakesNothingNewAndOpenConnectionsGoOn() throws Exception {
+    void aDeletedListenerRefusesNewConnectionsAndKeepsOpenOnes() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port()));
         try (Socket client = RelayFixture.connect(port)) {
             assertThat(client.getInputStream().read()).isEqualTo('A');
@@ -424,7 +424,7 @@ class RelayTest {
     }
 
     @Test
-    void connectionsOfADeletedRouteEndIfItSaysSo() throws Exception {
+    void terminateOnDeleteClosesOnlyTheConnectionsOfItsRoute() throws Exception {
         int other = RelayFixture.freePort();
         edge.apply(Tables.revision(1)
                 .tcp("rt_a", port, a.port())
@@ -474,7 +474,7 @@ class RelayTest {
     }
 
     @Test
-    void anEdgeThatIsNotToServeEndsNothing() throws Exception {
+    void withdrawingRoutesKeepsOpenConnections() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port()).last(null, true));
         try (Socket open = RelayFixture.connect(port)) {
             assertThat(open.getInputStream().read()).isEqualTo('A');
@@ -543,7 +543,7 @@ class RelayTest {
     }
 
     @Test
-    void portOfSomebodyElseIsReportedAndBoundOnceItIsFree() throws Exception {
+    void aPortInUseIsReportedAndBoundOnceItIsFree() throws Exception {
         TestBackend squatter = TestBackend.echo("S");
         edge.apply(Tables.revision(1).tcp("rt_a", squatter.port(), a.port()).tcp("rt_b", port, b.port()));
         assertThat(edge.failedPorts()).containsExactly(squatter.port());

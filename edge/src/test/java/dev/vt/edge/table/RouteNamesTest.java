@@ -21,7 +21,7 @@ class RouteNamesTest {
     }
 
     @Test
-    void everyEditIsAMapAndLeavesTheLastOneAsItWas() {
+    void editsBehaveLikeAMapAndLeaveEarlierVersionsUnchanged() {
         List<Route> some = List.of(route("a.example"), route("b.example"), route("c.example"));
         Random random = new Random(5);
         Map<String, Route> expected = new HashMap<>();

@@ -71,7 +71,7 @@ class TableCompilerTest {
     }
 
     @Test
-    void settingsByWhichNoEdgeCanWorkAreRefusedC2() {
+    void outOfRangeSettingsAreRefused() {
         EdgeTable.Settings bad = new EdgeTable.Settings(
                 null, 1 << 15, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
                 null);
@@ -117,7 +117,7 @@ class TableCompilerTest {
     }
 
     @Test
-    void turnGoesOnOverANewTable() {
+    void roundRobinContinuesAcrossTables() {
         Route one = tcpRoute("round_robin", 3);
         Backend first = one.candidates(0, 1).getFirst();
         Route two = tcpRoute("round_robin", 3);

@@ -100,7 +100,7 @@ class TableStoreTest {
 
     /** A crash truncates the last change; nothing is appended after it. */
     @Test
-    void halfAChangeIsNone() throws Exception {
+    void aPartlyWrittenChangeIsIgnored() throws Exception {
         store.save(table(1, 80));
         change(table(1, 80), table(2, 81));
         Path changes = file(".changes");
@@ -146,7 +146,7 @@ class TableStoreTest {
     }
 
     @Test
-    void whatCouldNotBeAddedIsFollowedByAWholeTable() throws Exception {
+    void aFailedAppendIsFollowedByAFullTable() throws Exception {
         store.save(table(1, 80));
         Path changes = file(".changes");
         Files.delete(changes);

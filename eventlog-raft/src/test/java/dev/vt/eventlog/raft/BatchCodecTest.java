@@ -51,7 +51,7 @@ class BatchCodecTest {
                     new SideOperation.Delete("credential", "old")));
 
     @Property(tries = 50)
-    void whatIsWrittenIsRead(@ForAll long seed) {
+    void batchesRoundTrip(@ForAll long seed) {
         for (Batch batch : Scenario.of(seed, 30)) {
             roundTrip(batch);
         }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class EntryCodecTest {
     @Property(tries = 30)
-    void whatIsWrittenIsRead(@ForAll long seed) {
+    void entriesRoundTrip(@ForAll long seed) {
         List<byte[]> batches = Scenario.of(seed, 1 + new Random(seed).nextInt(20)).stream()
                 .map(batch -> BatchCodec.write(PreparedBatch.of(batch, Shop.SCHEMAS)))
                 .toList();

@@ -73,7 +73,7 @@ class ProposalTest {
 
     /** The log would then contradict the results that callers received. */
     @Test
-    void applyMayNotComeToAnotherAnswerThanWasTold() {
+    void applyMustMatchTheEarlyAnswer() {
         Submission told = first.submissions().getFirst();
         told.answer().complete(ANSWER);
         told.applied(ANSWER);

@@ -38,14 +38,14 @@ class ProposerTest {
     }
 
     @Test
-    void aLoneBatchWaitsForNobody() throws Exception {
+    void aSingleBatchIsProposedImmediately() throws Exception {
         proposer.start();
         Submission alone = submit("a");
         assertThat(next().proposal().submissions()).containsExactly(alone);
     }
 
     @Test
-    void whatComesWhileTwoEntriesAreUnderWayIsOneEntry() throws Exception {
+    void batchesQueuedBehindTwoPendingEntriesShareOneEntry() throws Exception {
         proposer.start();
         submit("a");
         Taken first = next();
@@ -60,7 +60,7 @@ class ProposerTest {
     }
 
     @Test
-    void whoeverHasGivenUpIsLeftOut() throws Exception {
+    void anAbandonedSubmissionIsNotProposed() throws Exception {
         Submission gone = submit("a");
         Submission waits = submit("b");
         gone.unknown("no answer");
@@ -69,7 +69,7 @@ class ProposerTest {
     }
 
     @Test
-    void whatWaitsWhenItEndsIsAnswered() throws Exception {
+    void closeAnswersQueuedSubmissions() throws Exception {
         proposer.start();
         submit("a");
         next();

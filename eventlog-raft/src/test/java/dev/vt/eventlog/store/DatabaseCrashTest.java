@@ -35,7 +35,7 @@ class DatabaseCrashTest {
     private Path home;
 
     @Test
-    void whatAKilledDatabaseForgotIsAppliedAgain() throws Exception {
+    void entriesLostInADatabaseCrashAreAppliedAgain() throws Exception {
         AtomicInteger committed = new AtomicInteger();
         ProjectionSet views = ProjectionSet.core(Shop.PROJECTS);
         try (EmbeddedPostgres postgres =

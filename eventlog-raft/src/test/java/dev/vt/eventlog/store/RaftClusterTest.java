@@ -448,7 +448,7 @@ class RaftClusterTest {
 
     /** A result may be reported before the commit, but a later read on the same server sees the write (ADR 61). */
     @Test
-    void whatWasAnsweredCanBeReadAtOnce() {
+    void anAcknowledgedWriteIsReadableImmediately() {
         start(3, 10_000, Step.Probe.NONE);
         EventStore leader = cluster().leader();
         for (int i = 0; i < 200; i++) {

@@ -27,7 +27,7 @@ class PostgresBinariesTest {
     }
 
     @Test
-    void whatIsMissingIsNamed() {
+    void aMissingVersionIsReportedWithItsPackage() {
         assertThatThrownBy(() -> PostgresBinaries.choose(List.of(FIFTEEN), Optional.of(18), DATA))
                 .isInstanceOf(PostgresException.class)
                 .hasMessageContaining("created by PostgreSQL 18")

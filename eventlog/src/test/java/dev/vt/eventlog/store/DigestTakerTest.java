@@ -12,7 +12,7 @@ class DigestTakerTest {
     }
 
     @Test
-    void aTenthOfTheTimeIsTheMost() {
+    void digestsTakeAtMostATenthOfTheTime() {
         assertThat(stride(Duration.ofSeconds(10), Duration.ofSeconds(1))).isEqualTo(1);
         assertThat(stride(Duration.ofSeconds(10), Duration.ofMillis(1001))).isEqualTo(2);
         assertThat(stride(Duration.ofSeconds(2), Duration.ofSeconds(3))).isEqualTo(16);
@@ -22,7 +22,7 @@ class DigestTakerTest {
 
     /** A server that uses every fourth boundary and one that uses every eighth have every eighth in common. */
     @Test
-    void serversOfDifferentSpeedMeet() {
+    void stridesOfFastAndSlowServersCoincide() {
         Duration interval = Duration.ofSeconds(1);
         long fast = stride(interval, Duration.ofMillis(300));
         long slow = stride(interval, Duration.ofMillis(700));

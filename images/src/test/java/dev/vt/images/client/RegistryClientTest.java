@@ -136,7 +136,7 @@ class RegistryClientTest {
         "ff02::1,true",
         "2606:4700:4700::1111,false"
     })
-    void whatIsNotTheInternetIsInternal(String address, boolean internal) {
+    void nonPublicAddressesAreInternal(String address, boolean internal) {
         assertThat(AddressGuard.isInternal(InetAddress.ofLiteral(address))).isEqualTo(internal);
     }
 
@@ -177,14 +177,14 @@ class RegistryClientTest {
     }
 
     @Test
-    void downloadCutAtEachChunkGoesOnWithRange() throws Exception {
+    void anInterruptedDownloadResumesWithARangeRequest() throws Exception {
         proxy.script((method, path, nth) -> nth < 20 ? new Fault.Cut(9_000) : new Fault.None());
         assertThat(download("cut")).isEqualTo(layerBytes);
         assertThat(proxy.requests()).hasSizeGreaterThan(10);
     }
 
     @Test
-    void registryWithoutRangeStartsAnew() throws Exception {
+    void aDownloadRestartsIfTheRegistryIgnoresRange() throws Exception {
         proxy.script((method, path, nth) -> nth == 0 ? new Fault.Cut(50_000) : new Fault.NoRange());
         assertThat(download("norange")).isEqualTo(layerBytes);
     }

@@ -79,7 +79,7 @@ class CollectionUnderPushesTest {
     }
 
     @Test
-    void whatWasPushedIsWholeWhateverIsDeletedMeanwhile(@TempDir Path directory) throws Exception {
+    void pushedImagesStayCompleteDuringGarbageCollection(@TempDir Path directory) throws Exception {
         RegistryStore store = new RegistryStore(directory, RegistryLimits.DEFAULT, clock);
         ManifestReceiver receiver = new ManifestReceiver(store, catalog, BlobPeers.NONE);
         AtomicBoolean done = new AtomicBoolean();

@@ -87,7 +87,7 @@ class RegistryServiceTest {
     }
 
     @Test
-    void chunkedUploadGoesOnWhereItBrokeOffAndRefusesAnotherOffset() throws Exception {
+    void chunkedUploadResumesAtItsOffsetAndRefusesAnother() throws Exception {
         String location = startUpload("acme/web");
         HttpResponse<String> first = send(request(location, "all")
                 .header("Content-Range", "0-9")
@@ -112,7 +112,7 @@ class RegistryServiceTest {
 
     /** After a connection breaks in the middle of a chunk, a client queries the offset and sends the rest. */
     @Test
-    void anUploadGoesOnAfterItsConnectionBroke() throws Exception {
+    void anUploadResumesAfterABrokenConnection() throws Exception {
         String location = startUpload("acme/web");
         byte[] content = new byte[300_000];
         new Random(1).nextBytes(content);
@@ -176,7 +176,7 @@ class RegistryServiceTest {
     }
 
     @Test
-    void blobOfAnotherRepositoryIsSeenOnlyAfterAMountByOneWhoMayReadIt() throws Exception {
+    void mountingABlobRequiresReadAccessToItsRepository() throws Exception {
         OciDigest digest = upload("secret/app", CONTENT);
         assertThat(send(request("/v2/acme/web/blobs/" + digest, "all").HEAD()).statusCode())
                 .isEqualTo(404);
@@ -242,7 +242,7 @@ class RegistryServiceTest {
 
     /** OCI distribution 1.1: a signature is listed under its subject, even before the subject exists. */
     @Test
-    void whatSaysSomethingAboutAManifestIsListedWithIt() throws Exception {
+    void referrersOfAManifestAreListed() throws Exception {
         upload("acme/web", CONTENT);
         byte[] image = manifestOf(OciDigest.of(CONTENT));
         String subject = OciDigest.of(image).toString();

@@ -88,7 +88,7 @@ class LocalImageCacheTest {
     }
 
     @Test
-    void nextStartFindsTheRootWithoutTheRegistryAndBuildsADamagedOneAnew() throws Exception {
+    void aCachedRootSurvivesARestartAndIsRebuiltIfDamaged() throws Exception {
         ImageRequest request = registry.push("web", 5000);
         Path cacheDirectory = directory.resolve("cache");
         RootFilesystem first = registry.cache(cacheDirectory, WIDE).rootfs(request, TestRegistry.TOKEN);

@@ -80,7 +80,7 @@ class TunnelTest {
     }
 
     @Test
-    void aStreamThatNobodyReadsHoldsUpItsWriterAndNoOther() throws Exception {
+    void anUnreadStreamBlocksOnlyItsOwnWriter() throws Exception {
         TunnelStream stuck = client.open(1);
         TunnelStream unread = arrived();
         Future<Void> writer = start(() -> write(stuck, new byte[Tunnel.WINDOW + 1]));
@@ -109,7 +109,7 @@ class TunnelTest {
     }
 
     @Test
-    void oneMoreThanThereArePlacesForIsRefused() throws Exception {
+    void aStreamBeyondTheLimitIsRefused() throws Exception {
         for (int i = 0; i < PLACES; i++) {
             client.open(1);
         }
@@ -119,7 +119,7 @@ class TunnelTest {
     }
 
     @Test
-    void framesOfSomebodyWhoKeepsToNoRuleAreRefused() throws Exception {
+    void framesThatViolateTheProtocolAreRefused() throws Exception {
         client.open(1);
         for (byte[] frame : List.of(
                 new byte[] {0x21},

@@ -47,7 +47,7 @@ class SecretBundleTest {
                 "\\ufeff# VT_SECRETS_V1\\nA=1|BOM:1",
                 "# VT_SECRETS_V1\\nB=base64:!\\n.a=1\\nC=1\\nC=1|BASE64:2:B KEY:3 DUPLICATE_KEY:5:C",
             })
-    void whatIsWrongIsNamedByLineAndKeyNeverByValue(String file, String expected) {
+    void errorsNameTheLineAndKeyButNeverTheValue(String file, String expected) {
         assertThat(findings(unescaped(file).getBytes(StandardCharsets.UTF_8))).isEqualTo(expected);
     }
 
@@ -94,13 +94,13 @@ class SecretBundleTest {
     }
 
     @Test
-    void aValueThatLooksEncodedIsEncodedSe1() {
+    void aValueThatLooksEncodedIsEncoded() {
         assertThat(canonical(Map.of("A", "base64:x".getBytes(StandardCharsets.UTF_8))))
                 .isEqualTo("# VT_SECRETS_V1\nA=base64:YmFzZTY0Ong=\n");
     }
 
     @Property(tries = 300)
-    void canonicalFormRoundTripsSe2(@ForAll("bundles") Map<String, byte[]> values) {
+    void canonicalFormRoundTrips(@ForAll("bundles") Map<String, byte[]> values) {
         String canonical = canonical(values);
         Result.Accepted again = (Result.Accepted) SecretBundle.parse(canonical.getBytes(StandardCharsets.UTF_8));
         try (SecretBundle bundle = again.bundle()) {
@@ -129,7 +129,7 @@ class SecretBundleTest {
     }
 
     @Test
-    void secretsDoNotPrintSerializeOrSurviveBeingClosedSe13() {
+    void secretsDoNotPrintSerializeOrSurviveBeingClosed() {
         SecretBytes secret = SecretBytes.copyOf("hunter2".getBytes(StandardCharsets.UTF_8));
         assertThat(secret.toString()).doesNotContain("hunter2");
         assertThatThrownBy(() -> Json.bytes(secret)).isInstanceOf(IllegalArgumentException.class);

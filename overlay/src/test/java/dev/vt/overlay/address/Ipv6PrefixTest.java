@@ -23,12 +23,12 @@ class Ipv6PrefixTest {
         "fd00:1:2:3:ffff::9/65, fd00:1:2:3:8000::/65",
         "0:1::, 0:1::/128"
     })
-    void itsTextIsTheShortestOne(String text, String expected) {
+    void formatsInTheShortestForm(String text, String expected) {
         assertThat(Ipv6Prefix.parse(text)).hasToString(expected);
     }
 
     @Property
-    void itsAddressReadsBack(@ForAll @Size(16) byte[] bytes, @ForAll @IntRange(max = 128) int length) throws Exception {
+    void textRoundTrips(@ForAll @Size(16) byte[] bytes, @ForAll @IntRange(max = 128) int length) throws Exception {
         String text = InetAddress.getByAddress(null, bytes) instanceof java.net.Inet6Address address
                 ? address.getHostAddress()
                 : "::1";
@@ -39,7 +39,7 @@ class Ipv6PrefixTest {
     }
 
     @Test
-    void whatIsNotIpv6IsRefused() {
+    void nonIpv6InputIsRefused() {
         for (String text : new String[] {"10.0.0.1", "fd00::/129", "fd00::/x", "example.org", ""}) {
             assertThatThrownBy(() -> Ipv6Prefix.parse(text)).as(text).isInstanceOf(IllegalArgumentException.class);
         }

@@ -55,7 +55,7 @@ class FilterPacketsTest {
             "fd00:0:0:0:101::4"));
 
     @Test
-    void whatIsSaidOfAPathIsWhatHappens() throws Exception {
+    void realPacketsMatchTheExplainedVerdict() throws Exception {
         long seed = new Random().nextLong();
         try (TestHosts hosts = new TestHosts("vto-pf", 2);
                 TcpProbe probe = new TcpProbe();
@@ -94,7 +94,7 @@ class FilterPacketsTest {
     }
 
     @Test
-    void whatIsTakenAwayEndsOpenConnectionsAndNothingElse() throws Exception {
+    void removingAnAllowanceClosesOnlyItsConnections() throws Exception {
         try (TestHosts hosts = new TestHosts("vto-pe", 2);
                 TcpProbe probe = new TcpProbe()) {
             wire(hosts, probe);

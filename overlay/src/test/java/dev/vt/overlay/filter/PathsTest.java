@@ -40,7 +40,7 @@ class PathsTest {
     private static final int[] PORTS = {25, 53, 80, 81};
 
     @Property(tries = 300)
-    void whatIsExplainedIsWhatTheTableSays(@ForAll long seed) {
+    void explanationsMatchTheFilterRules(@ForAll long seed) {
         NodeNetwork network = network(new Random(seed));
         Paths paths = new Paths(network);
         List<String> targets = new ArrayList<>(INSTANCES);

@@ -35,7 +35,7 @@ class PeerReconciliationTest {
             .toList();
 
     @Property
-    void aSecondLookFindsNothing(@ForAll("peers") List<Peer> before, @ForAll("peers") List<Peer> wanted) {
+    void reconciliationIsIdempotent(@ForAll("peers") List<Peer> before, @ForAll("peers") List<Peer> wanted) {
         DeviceState state = device(Optional.empty(), 0, before);
 
         DeviceChange change = PeerReconciliation.changes(OWN, 51820, wanted, state);

@@ -159,7 +159,7 @@ class NameServerTest {
     }
 
     @Test
-    void ofTwoEnvironmentsWithOneNameEachAskerSeesItsOwn() {
+    void aNameSharedByTwoEnvironmentsResolvesWithinTheCallersOwn() {
         Zone both = Zone.of(Networks.of(
                 List.of(
                         new Environment(
@@ -192,7 +192,7 @@ class NameServerTest {
     }
 
     @Test
-    void itAnswersOverUdpAndTcpAndTakesNewNames() throws Exception {
+    void answersOverUdpAndTcpAndPicksUpNewNames() throws Exception {
         Resolver resolver = resolver();
         try (NameServer server = NameServer.open(LOOPBACK, 0, resolver, false)) {
             assertThat(udp(server, query("web.e.a.o.vt.internal.")).getRcode()).isEqualTo(Rcode.NXDOMAIN);
@@ -234,7 +234,7 @@ class NameServerTest {
     }
 
     @Test
-    void withoutAnAnswerFromUpstreamTheServerSaysSo() throws Exception {
+    void anUnreachableUpstreamYieldsServfail() throws Exception {
         int closed;
         try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {
             closed = socket.getLocalPort();
@@ -259,7 +259,7 @@ class NameServerTest {
     }
 
     @Property(tries = 200)
-    void whateverArrivesTheServerGoesOn(@ForAll @Size(max = 200) byte[] bytes) throws Exception {
+    void theServerSurvivesArbitraryDatagrams(@ForAll @Size(max = 200) byte[] bytes) throws Exception {
         try (NameServer server = NameServer.open(LOOPBACK, 0, resolver(), false);
                 DatagramSocket socket = new DatagramSocket()) {
             socket.send(new DatagramPacket(bytes, bytes.length, new InetSocketAddress(LOOPBACK, server.port())));

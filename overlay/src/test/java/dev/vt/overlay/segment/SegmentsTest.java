@@ -118,7 +118,7 @@ class SegmentsTest {
     }
 
     @Test
-    void whatOthersChangedIsPutRight() {
+    void externalChangesToTheSegmentAreRepaired() {
         try (TestHosts hosts = new TestHosts("vto-sr", 2)) {
             List<Vm> vms = VMS.subList(0, 2);
             apply(hosts, vms);

@@ -18,7 +18,7 @@ class KeyPairTest {
     }
 
     @Test
-    void itsFileIsReadBack() {
+    void theKeyFileRoundTrips() {
         KeyPair key = KeyPair.generate();
 
         assertThat(KeyPair.parse(key.fileContent()).publicKey()).isEqualTo(key.publicKey());

@@ -56,7 +56,7 @@ abstract class WireGuardContract {
     }
 
     @Test
-    void itIsMadeOnceAndFoundAgain() throws Exception {
+    void ensureCreatesTheDeviceOnce() throws Exception {
         WireGuard device = deviceOf(1);
 
         assertThat(device.ensure(MTU)).isTrue();
@@ -69,7 +69,7 @@ abstract class WireGuardContract {
     }
 
     @Test
-    void whatIsWrittenIsReadBackAndTheKeyIsNowhereInIt() throws Exception {
+    void configurationIsReadBackWithoutThePrivateKey() throws Exception {
         WireGuard device = deviceOf(1);
         device.ensure(MTU);
         KeyPair key = KeyPair.generate();

@@ -189,7 +189,7 @@ final class GuestBootTest {
 
     /** A running guest takes a new identity, as after a restore, and its workload no longer sees the old one. */
     @Test
-    void aHeldWorkloadGoesOnAsAnotherGuest() throws Exception {
+    void aHeldWorkloadResumesWithANewIdentity() throws Exception {
         GuestConfig config =
                 config("while :; do echo $(hostname) $(cat /etc/machine-id) $(ip -6 addr); sleep 0.02; done");
         String machine;

@@ -71,7 +71,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void anUnknownConfigKeyIsRefusedByNameRT22() throws Exception {
+    void anUnknownConfigKeyIsRefusedByName() throws Exception {
         try (GuestChannel channel = init.open(events)) {
             GuestConfig config = Configs.with(List.of("true"), Map.of("A=B", "x"), List.of(), false);
             assertThatThrownBy(() -> channel.configure(config, TIMEOUT))
@@ -136,7 +136,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void aProgramThatIsNotThereExitsWith127() throws Exception {
+    void aMissingProgramExitsWith127() throws Exception {
         try (GuestChannel channel = configured(Configs.of(List.of("no-such-program")))) {
             GuestStatus.Exited exited = events.await(GuestStatus.Exited.class);
             assertThat(exited.code()).isEqualTo(127);
@@ -274,7 +274,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void aPartialLineComesAfterASecondLG2() throws Exception {
+    void aPartialLineComesAfterASecond() throws Exception {
         try (GuestChannel channel = running("printf prompt; sleep 60")) {
             events.awaitLine("prompt");
             LogRecord prompt = events.records().stream()
@@ -307,7 +307,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void withoutAHostTheOldestRecordsGoAndTheHoleShowsLG6() throws Exception {
+    void withoutAHostTheOldestRecordsGoAndTheHoleShows() throws Exception {
         GuestChannel first =
                 running("while [ ! -e " + init.run() + "/go ]; do sleep 0.02; done; seq 1 300000; echo done; sleep 60");
         events.awaitLine("started");
@@ -389,7 +389,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void execKeepsStreamsApartAndReportsTheCodeEX6() throws Exception {
+    void execKeepsStreamsApartAndReportsTheCode() throws Exception {
         try (GuestChannel channel = running("sleep 60");
                 ExecSession session = channel.openExec(pipes("cat; echo $EXTRA >&2; exit 5"), TIMEOUT)) {
             session.send(stdin("hello"));
@@ -413,7 +413,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void execOnATerminalSeesItsSizeAndResizesEX7() throws Exception {
+    void execOnATerminalSeesItsSizeAndResizes() throws Exception {
         try (GuestChannel channel = running("sleep 60");
                 ExecSession session = channel.openExec(
                         terminal(
@@ -441,7 +441,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void largeOutputIsByteExactWithASlowReaderEX8() throws Exception {
+    void largeOutputIsByteExactWithASlowReader() throws Exception {
         try (GuestChannel channel = running("sleep 60");
                 ExecSession session = channel.openExec(pipes("seq 1 400000"), TIMEOUT)) {
             String out = drain(session).out();
@@ -466,7 +466,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void aClosedSessionLeavesNoProcessEX11() throws Exception {
+    void aClosedSessionLeavesNoProcess() throws Exception {
         try (GuestChannel channel = running("sleep 60")) {
             ExecSession session = channel.openExec(pipes("sleep 611 & sleep 612 & echo up; wait"), TIMEOUT);
             assertThat(new String(session.receive().orElseThrow(), StandardCharsets.UTF_8))
@@ -478,7 +478,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void aLostChannelEndsExecAndLeavesTheWorkloadRT25() throws Exception {
+    void aLostChannelEndsExecAndLeavesTheWorkload() throws Exception {
         GuestChannel channel = running("sleep 613");
         ExecSession session = channel.openExec(pipes("sleep 614 & echo up; wait"), TIMEOUT);
         assertThat(new String(session.receive().orElseThrow(), StandardCharsets.UTF_8))
@@ -491,7 +491,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void stopEndsSessionsWithTheirReasonEX12() throws Exception {
+    void stopEndsSessionsWithTheirReason() throws Exception {
         try (GuestChannel channel = running("trap '' TERM; while :; do sleep 0.1; done")) {
             ExecSession session =
                     channel.openExec(pipes("trap '' HUP TERM; echo up; while :; do sleep 0.1; done"), TIMEOUT);
@@ -526,7 +526,7 @@ final class GuestInitTest {
     }
 
     @Test
-    void aKeystrokeIsEchoedWhileLogsFloodRT23() throws Exception {
+    void aKeystrokeIsEchoedWhileLogsFlood() throws Exception {
         try (GuestChannel channel = running("yes flood");
                 ExecSession session = channel.openExec(pipes("cat"), TIMEOUT)) {
             events.awaitLine("flood");

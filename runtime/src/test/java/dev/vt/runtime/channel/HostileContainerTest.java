@@ -147,7 +147,7 @@ final class HostileContainerTest {
 
     /** No container user is a host user, and no process can gain privileges. */
     @Test
-    void itsProcessesAreNobodyOutside() throws Exception {
+    void processesAreUnprivilegedOnTheHost() throws Exception {
         try (GuestChannel channel = running("sleep 1000")) {
             String status = root(channel, "busybox cat /proc/self/status");
             assertThat(status).contains("NoNewPrivs:\t1").contains("Seccomp:\t2");

@@ -67,7 +67,7 @@ final class HostileGuestTest {
     // ---- handshake
 
     @Test
-    void noCommonProtocolNamesBothVersionsRT22() throws Exception {
+    void noCommonProtocolNamesBothVersions() throws Exception {
         CompletableFuture<GuestChannel> opened = opening();
         Frame sync = guest.receive(Frame.SYNC);
         guest.send(
@@ -94,7 +94,7 @@ final class HostileGuestTest {
     }
 
     @Test
-    void whatComesBeforeHelloIsIgnored() throws Exception {
+    void framesBeforeHelloAreIgnored() throws Exception {
         CompletableFuture<GuestChannel> opened = opening();
         Frame sync = guest.receive(Frame.SYNC);
         guest.send(Frame.MSG, 0, ScriptedGuest.status("started"));
@@ -143,7 +143,7 @@ final class HostileGuestTest {
     // ---- resync
 
     @Test
-    void aCutAnywhereHealsWithOneSyncRT24() throws Exception {
+    void aCutAnywhereHealsWithOneSync() throws Exception {
         byte[] bytes = FrameCodec.encode(new Frame(Frame.MSG, 0, Json.bytes(ScriptedGuest.status("started"))));
         for (int cut = 1; cut < bytes.length; cut += 3) {
             try (ScriptedGuest one = new ScriptedGuest()) {
@@ -153,7 +153,7 @@ final class HostileGuestTest {
     }
 
     @Test
-    void aFlipAnywhereHealsWithOneSyncRT24() throws Exception {
+    void aFlipAnywhereHealsWithOneSync() throws Exception {
         byte[] bytes = FrameCodec.encode(new Frame(Frame.MSG, 0, Json.bytes(ScriptedGuest.status("started"))));
         for (int at = 0; at < bytes.length; at += 3) {
             byte[] flipped = bytes.clone();
@@ -226,7 +226,7 @@ final class HostileGuestTest {
     }
 
     @Test
-    void aCreditOverrunResetsTheStreamOnlyRT23() throws Exception {
+    void aCreditOverrunResetsTheStreamOnly() throws Exception {
         try (GuestChannel channel = open()) {
             ExecSession session = openExec(channel);
             byte[] packet = new byte[16384];
@@ -247,7 +247,7 @@ final class HostileGuestTest {
     }
 
     @Test
-    void theHostKeepsToTheGuestsCreditRT23() throws Exception {
+    void theHostKeepsToTheGuestsCredit() throws Exception {
         try (GuestChannel channel = open()) {
             ExecSession session = openExec(channel);
             byte[] frame = new byte[65536];
@@ -429,7 +429,7 @@ final class HostileGuestTest {
     }
 
     @Test
-    void randomFramesOnlyEverCloseTheChannelRT25() throws Exception {
+    void randomFramesOnlyEverCloseTheChannel() throws Exception {
         int[] types = {
             Frame.SYNC,
             Frame.HELLO,

@@ -79,7 +79,7 @@ final class HostileHostTest {
     }
 
     @Test
-    void aCutAtEveryOffsetHealsWithOneSyncRT24() throws Exception {
+    void aCutAtEveryOffsetHealsWithOneSync() throws Exception {
         byte[] bytes = FrameCodec.encode(new Frame(Frame.MSG, 0, Json.bytes(Map.of("type", "stop", "id", 1))));
         for (int cut = 1; cut < bytes.length; cut++) {
             greet();
@@ -90,7 +90,7 @@ final class HostileHostTest {
     }
 
     @Test
-    void aFlipAtEveryOffsetHealsWithOneSyncRT24() throws Exception {
+    void aFlipAtEveryOffsetHealsWithOneSync() throws Exception {
         byte[] bytes = FrameCodec.encode(new Frame(Frame.MSG, 0, Json.bytes(Map.of("type", "stop", "id", 1))));
         for (int at = 0; at < bytes.length; at++) {
             greet();
@@ -172,7 +172,7 @@ final class HostileHostTest {
     }
 
     @Test
-    void aCreditOverrunResetsTheStreamRT23() throws Exception {
+    void aCreditOverrunResetsTheStream() throws Exception {
         greet();
         GuestConfig config = Configs.shell("sleep 60");
         send(Frame.MSG, 0, Map.of("type", "config", "id", 1, "config", Json.toTree(config)));
@@ -199,7 +199,7 @@ final class HostileHostTest {
     }
 
     @Test
-    void theSixtyFifthStreamIsRefusedRT23() throws Exception {
+    void theSixtyFifthStreamIsRefused() throws Exception {
         greet();
         // An offer stays open while it is not answered; a forward to a port that drops packets would do, but needs a
         // network,

@@ -87,7 +87,7 @@ final class LinkEndTest {
     }
 
     @Test
-    void whatIsUnreadWhenAWriteFailsIsStillRead() throws Exception {
+    void pendingMessagesAreReadableAfterAWriteFailure() throws Exception {
         failAWrite();
 
         guest.send(Frame.MSG, 0, ScriptedGuest.status("exited"));

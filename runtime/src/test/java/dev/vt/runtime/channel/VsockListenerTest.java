@@ -23,7 +23,7 @@ final class VsockListenerTest {
     }
 
     @Test
-    void initCallsUntilSomebodyAnswersAndAgainAfterALoss() throws Exception {
+    void initRetriesUntilConnectedAndReconnectsAfterALoss() throws Exception {
         try (InitProcess init = InitProcess.startCalling(socket())) {
             assertThat(init.awaitExit(Duration.ofMillis(50)))
                     .as("nobody listens yet")

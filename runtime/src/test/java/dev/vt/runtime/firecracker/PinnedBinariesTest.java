@@ -36,7 +36,7 @@ class PinnedBinariesTest {
     }
 
     @Test
-    void whatRunsIsACopyOfWhatWasHashed() throws Exception {
+    void runsAPrivateCopyOfTheVerifiedBinaries() throws Exception {
         PinnedBinaries binaries = open();
         assertThat(binaries.version()).isEqualTo("1.17.0");
         assertThat(binaries.firecracker())
@@ -77,7 +77,7 @@ class PinnedBinariesTest {
     }
 
     @Test
-    void aLineThatSaysSomethingElseIsRefusedWhole() throws Exception {
+    void aMalformedLineRejectsThePinsFile() throws Exception {
         Files.writeString(installed.pins(), "latest\n" + Files.readString(installed.pins()));
         assertRefused("has a line that is not VERSION SHA256 SHA256");
     }
@@ -91,7 +91,7 @@ class PinnedBinariesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1.15.1", "1.16.2", "1.16.10"})
-    void theirNeighboursAreAccepted(String version) throws Exception {
+    void versionsNextToTheBrokenOnesAreAccepted(String version) throws Exception {
         Files.writeString(installed.pins(), Files.readString(installed.pins()).replace("v1.17.0", version));
         assertThat(open().version()).isEqualTo(version);
     }

@@ -67,7 +67,7 @@ class MigrationTunnelTest {
                 "0000000000",
                 ""
             })
-    void whatIsNoFrameEndsIt(String hex) throws Exception {
+    void aMalformedFrameFailsTheTunnel(String hex) throws Exception {
         try (Connections connection = Connections.open();
                 MigrationTunnel tunnel = new MigrationTunnel(connection.near(), directory, -1)) {
             connection.far().output().write(HexFormat.of().parseHex(hex));

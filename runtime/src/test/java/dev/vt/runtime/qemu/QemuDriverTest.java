@@ -225,7 +225,7 @@ class QemuDriverTest extends VmDriverContract {
 
     /** A shell with QEMU's privileges tries to escape the jail and prints what succeeded (ADR 168). */
     @Test
-    void whoBrokeOutOfAGuestFindsNoHostAndMisleadsNoAgent() throws Exception {
+    void theVmmSandboxHidesTheHostAndCannotMisleadTheAgent() throws Exception {
         String id = PREFIX + "broken";
         String tap = "vtq" + ProcessHandle.current().pid();
         try (VmDriver driver = newDriver();

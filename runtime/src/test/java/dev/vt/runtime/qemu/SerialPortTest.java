@@ -41,7 +41,7 @@ class SerialPortTest {
     }
 
     @Test
-    void aTerminalHasWhatNoOtherHadAndTypes() throws Exception {
+    void aTerminalReceivesUndeliveredOutputAndSendsInput() throws Exception {
         guest.output().write("login: ".getBytes(US_ASCII));
         try (ByteChannelPair terminal = port.terminal()) {
             assertThat(terminal.input().readNBytes(7)).asString().isEqualTo("login: ");

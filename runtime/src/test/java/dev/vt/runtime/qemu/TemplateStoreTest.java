@@ -69,7 +69,7 @@ class TemplateStoreTest {
     }
 
     @Test
-    void theLeastRecentlyUsedMakesRoom() throws IOException {
+    void theLeastRecentlyUsedTemplateIsEvicted() throws IOException {
         put("a", "a");
         age("a", 1);
         put("b", "b");

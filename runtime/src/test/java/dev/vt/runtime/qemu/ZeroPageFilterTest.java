@@ -35,7 +35,7 @@ class ZeroPageFilterTest {
     }
 
     @Test
-    void whatFollowsSomethingUnknownPasses() throws IOException {
+    void dataAfterAnUnknownRecordPassesUnchanged() throws IOException {
         String newer = HEAD + number(0x200) + ZERO;
         assertThat(filtered(newer)).isEqualTo(newer);
     }

@@ -102,7 +102,7 @@ class DeployProgressTest {
     }
 
     @Test
-    void itSucceedsWhenAllAreReadyAndNoOldOneIsLeft() {
+    void aDeploySucceedsWhenAllAreReadyAndNoOldInstanceRemains() {
         assertThat(due(DeployStatus.ROLLING, 1, T.rolling(2, 1))).isEmpty();
         assertThat(due(DeployStatus.ROLLING, 1, T.rolling(2, 0), T.rolling(1, 0)))
                 .isEmpty();
@@ -185,7 +185,7 @@ class DeployProgressTest {
     }
 
     @Test
-    void itAsksToBeLookedAtWhenTheTimeoutEnds() {
+    void theNextWakeUpIsAtTheProgressTimeout() {
         DeployView view = new DeployView(
                 "dep_1", DeployStatus.ROLLING, BEGIN, List.of(T.rolling(0, 1).target()));
         assertThat(DeployProgress.wakeAt(view)).contains(BEGIN.plusSeconds(600));

@@ -45,7 +45,7 @@ class LinearizabilityPropertyTest {
     }
 
     @Property(tries = 300)
-    void whatHasAnOrderIsFoundToHaveOne(@ForAll long seed) {
+    void linearizableHistoriesAreAccepted(@ForAll long seed) {
         assertThat(Linearizability.check(good(new Random(seed), 60))).isInstanceOf(Result.Holds.class);
     }
 

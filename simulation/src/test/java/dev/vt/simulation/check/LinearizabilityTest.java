@@ -24,12 +24,12 @@ class LinearizabilityTest {
     }
 
     @Test
-    void oneAfterTheOther() {
+    void aSequentialHistoryIsLinearizable() {
         holds(read(1, 0, 1, 1, ""), wrote(1, 2, 3, 1, "a"), read(2, 4, 5, 2, "a"), wrote(2, 6, 7, 2, "b"));
     }
 
     @Test
-    void whatOverlapsMayBeSeenOrNot() {
+    void aConcurrentReadMaySeeEitherValue() {
         holds(wrote(1, 0, 10, 1, "a"), read(2, 1, 2, 1, ""), read(3, 3, 4, 2, "a"));
     }
 
@@ -45,7 +45,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void ofTwoWritesWithOneExpectationOnlyOneSucceeds() {
+    void onlyOneOfTwoWritesWithTheSameExpectedVersionSucceeds() {
         broken(wrote(1, 0, 10, 1, "a"), wrote(2, 0, 10, 1, "b"));
     }
 
@@ -75,7 +75,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aRefusedWriteIsSeenByNobody() {
+    void aRefusedWriteIsNeverRead() {
         holds(refused(1, 0, 1, 1, "a"), read(2, 2, 3, 1, ""));
         broken(refused(1, 0, 1, 1, "a"), read(2, 2, 3, 2, "a"));
     }
@@ -86,7 +86,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void theMessageHasOnlyWhatShowsIt() {
+    void theCounterexampleIsMinimal() {
         Operation write = wrote(1, 0, 1, 1, "a");
         Operation second = wrote(1, 20, 21, 2, "b");
         Operation stale = read(2, 30, 31, 2, "a");

@@ -53,7 +53,7 @@ class SetCheckTest {
     }
 
     @Test
-    void refusedIsNotThere() {
+    void aRefusedAdditionMustBeAbsent() {
         assertThat(rules(List.of(add(0, "a", REFUSED)))).isEmpty();
         assertThat(rules(List.of(add(0, "a", REFUSED)), element("a", "id-1"))).containsExactly("refused but done");
         assertThat(rules(List.of(add(0, "a", REFUSED), add(2, "a", LOST)), element("a", "id-1")))
@@ -61,7 +61,7 @@ class SetCheckTest {
     }
 
     @Test
-    void whatNobodyAddedIsNotThere() {
+    void anElementThatWasNeverAddedIsAViolation() {
         assertThat(rules(List.of(), element("a", "id-1"))).containsExactly("invented");
     }
 }

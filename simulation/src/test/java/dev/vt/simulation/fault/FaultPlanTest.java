@@ -48,7 +48,7 @@ class FaultPlanTest {
     }
 
     @Test
-    void onlyWhatIsWantedIsDealt() {
+    void onlyTheSelectedFaultKindsArePlanned() {
         assertThat(FaultPlan.of(1, EnumSet.of(FaultKind.PAUSE), 20).steps())
                 .allMatch(step -> step.fault() instanceof Fault.Pause);
     }

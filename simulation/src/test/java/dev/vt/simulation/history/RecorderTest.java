@@ -13,7 +13,7 @@ class RecorderTest {
     private Path directory;
 
     @Test
-    void whatIsRecordedIsReadAgain() throws IOException {
+    void aRecordedHistoryRoundTrips() throws IOException {
         List<Operation> all = List.of(
                 operation(new Call.Read("r", Call.Consistency.LINEARIZABLE), new Outcome.Seen(3, "x \"y\"")),
                 operation(new Call.Read("r", Call.Consistency.SESSION), new Outcome.Unknown("timeout")),

@@ -230,7 +230,7 @@ public abstract class PreconditionsContract {
     }
 
     @Test
-    void whatNoLogMayTakeIsRefusedAtTheDoorAndHaltsNothing() {
+    void invalidEventsAreRefusedBeforeAppendAndDoNotHaltTheLog() {
         refused(Shop.event("project.renamed", "prj_1", Json.object()), "unknown event project.renamed@1");
         refused(Shop.event("project.created", "prj_1", Json.object()), "/name is missing");
         refused(Shop.created("prj_1", "x".repeat(65)), "longer than 64");

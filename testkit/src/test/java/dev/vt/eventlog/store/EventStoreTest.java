@@ -106,7 +106,7 @@ class EventStoreTest extends EventLogContract {
     }
 
     @Test
-    void anUnknownEventInTheLogHaltsWhoeverMustReplayIt() {
+    void replayHaltsAtAnUnknownEvent() {
         log.append(batch(Shop.created("prj_1", "a")));
         EventSchemas older = EventSchemas.builder()
                 .add("node.enrolled", 1, Json.parse("{\"type\": \"object\"}"))

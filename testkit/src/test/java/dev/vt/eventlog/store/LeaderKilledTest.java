@@ -78,7 +78,7 @@ class LeaderKilledTest {
     /** The database ends the session, and the same server reconnects and continues. */
     @ParameterizedTest
     @EnumSource(Step.class)
-    void aLeaderThatLosesItsConnectionGoesOn(Step step) {
+    void aLeaderRecoversFromALostDatabaseConnection(Step step) {
         Batch batch = batch("bat_1", "prj_1");
         AtomicBoolean armed = new AtomicBoolean(true);
         try (EventStore store = open(reached -> {

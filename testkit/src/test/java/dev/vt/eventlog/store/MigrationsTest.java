@@ -38,7 +38,7 @@ class MigrationsTest {
 
     /** The schema comment is one that another version would leave. */
     @Test
-    void whatOtherFilesMadeIsLookedAtAgain() throws SQLException {
+    void aDatabaseWithAnotherDigestIsMigratedAgain() throws SQLException {
         try (TestDatabase database = TestDatabase.create();
                 Connection connection = database.address().dataSource().getConnection();
                 Statement statement = connection.createStatement()) {

@@ -93,7 +93,7 @@ class ViewWritesTest {
         }
 
         @Test
-        void aCommitSendsAndASavepointToo() {
+        void commitsAndSavepointsFlushBufferedWrites() {
             handle.useTransaction(tx -> {
                 add(INSERT, 1, "x");
                 tx.savepoint("here");
@@ -132,7 +132,7 @@ class ViewWritesTest {
         }
 
         @Test
-        void noMoreWaitThanTheBound() {
+        void theBufferIsFlushedAtItsLimit() {
             handle.useTransaction(tx -> {
                 for (int i = 1; i < ViewWrites.MAX_BUFFERED; i++) {
                     add(INSERT, i, "x");
@@ -299,7 +299,7 @@ class ViewWritesTest {
         }
 
         @Test
-        void aReplayNamesThemToo() {
+        void aFailedReplayNamesTheProjectionAndEvent() {
             log.append(poisoned());
             assertThatThrownBy(() -> log.reopen(ProjectionSet.core(Shop.PROJECTS, strict), Shop.SCHEMAS))
                     .isInstanceOf(ApplyHaltedException.class)
@@ -308,7 +308,7 @@ class ViewWritesTest {
         }
 
         @Test
-        void aFollowerNamesThemToo() throws InterruptedException {
+        void aFailedDerivedProjectionNamesItselfAndTheEvent() throws InterruptedException {
             EventStore store = log.reopen(new ProjectionSet(List.of(Shop.PROJECTS), List.of(strict)), Shop.SCHEMAS);
             log.append(poisoned());
             assertThat(store.awaitDerived(100, Duration.ofSeconds(5))).isFalse();

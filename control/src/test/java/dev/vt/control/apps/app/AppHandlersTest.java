@@ -82,7 +82,7 @@ class AppHandlersTest {
     }
 
     @Test
-    void whatAlreadyHoldsIsUnchangedEvenWithAStaleIfMatch() {
+    void aNoOpUpdateIsUnchangedEvenWithAStaleIfMatch() {
         String id = create("shop");
         client.patch(apps + "/" + id, Json.object().put("description", "one"));
 

@@ -96,7 +96,7 @@ class PullTokensTest {
     }
 
     @Test
-    void whatIsNoTokenIsUnknown() {
+    void aMalformedTokenIsUnknown() {
         assertThat(tokens.repository("vt_pull_")).isEmpty();
         assertThat(tokens.repository("vt_pull_%%%")).isEmpty();
         Random random = new Random(1);
@@ -110,7 +110,7 @@ class PullTokensTest {
     }
 
     @Test
-    void itExpires() throws IOException {
+    void aTokenExpires() throws IOException {
         TestClock clock = new TestClock(NOW.instant());
         PullTokens expiring = new PullTokens(keys("mk_old", "mk_old"), clock);
         String token = expiring.issue("acme/web");

@@ -149,7 +149,7 @@ class RepositoryDeciderTest {
      * it is applied.
      */
     @Property
-    void aPushHoldsWhateverHappenedMeanwhile(@ForAll("history") List<RepositoryCommand> meanwhile) {
+    void aPushAppliesAfterAnyConcurrentChange(@ForAll("history") List<RepositoryCommand> meanwhile) {
         List<RepositoryEvent> push = accepted(ABSENT, new RepositoryCommand.Push("acme/web", A, "v1"));
         List<RepositoryEvent> others = new ArrayList<>();
         RepositoryState state = after(ABSENT, List.of(push.getFirst()));

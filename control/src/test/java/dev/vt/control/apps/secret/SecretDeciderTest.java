@@ -42,7 +42,7 @@ class SecretDeciderTest {
     }
 
     @Test
-    void nothingSetIsNotNothingConfirmed() {
+    void anEmptyBundleDiffersFromConfirmNone() {
         SecretState unset = apply(ABSENT, new Write("unset", "empty", List.of()), "sv_1");
         SecretState confirmed = apply(unset, new ConfirmNone("empty"), "sv_2");
         assertThat(confirmed).isEqualTo(new SecretState.Current("sv_2", 2, "confirm_none", "empty", List.of()));

@@ -122,7 +122,7 @@ class SecretHandlersTest {
     }
 
     @Test
-    void theSameContentIsUnchangedAndBackIsTheSameFingerprintSe3Se9() {
+    void equalContentIsUnchangedAndARollbackRestoresTheFingerprint() {
         String first = shop.client()
                 .patch(secrets, set("A", "1"))
                 .resource()
@@ -269,7 +269,7 @@ class SecretHandlersTest {
     }
 
     @Test
-    void noAnswerHasAValueSe5() {
+    void noAnswerHasAValue() {
         ObjectNode body = set("TOKEN", CANARY);
         List<TestReply> replies = new ArrayList<>(List.of(shop.client().patch(secrets, body)));
         shop.client().patch(secrets, set("TOKEN", "another"));

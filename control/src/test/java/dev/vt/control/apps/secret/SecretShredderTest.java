@@ -31,7 +31,7 @@ class SecretShredderTest {
      * all.
      */
     @Test
-    void valuesThatNobodyNeedsAreShreddedAndTheirEventsStay() {
+    void unusedValuesAreShreddedAndTheirEventsRemain() {
         Shop shop = Shop.on(server);
         String secrets = shop.env() + "/secrets";
         SecretDelivery delivery = server.control().secretDelivery();

@@ -20,7 +20,7 @@ class BackupRequestTest {
     static final TestServer server = TestServer.still();
 
     @Test
-    void oneIsMadeAtATimeAndWhatIsNotMadeIsNotVerified() {
+    void aPendingBackupBlocksAnotherAndCannotBeVerified() {
         TestReply first = server.operator().post(PATH, Json.object());
         assertThat(first.json().at("/resource/status").asText()).isEqualTo("requested");
 
@@ -41,7 +41,7 @@ class BackupRequestTest {
     }
 
     @Test
-    void theOldestOfThisServerGiveWay() {
+    void onlyTheOldestBackupsOfThisServerArePruned() {
         List<ClusterBackup> all = List.of(backup(1, "a"), backup(2, "b"), backup(3, "a"), backup(4, "a"));
 
         assertThat(BackupPlanner.toPrune(all, "a", 2)).containsExactly(all.get(0));

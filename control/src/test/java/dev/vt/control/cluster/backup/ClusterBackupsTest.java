@@ -56,7 +56,7 @@ class ClusterBackupsTest {
     }
 
     @Test
-    void aBackupIsMadeAndStandsItsTest() throws InterruptedException, IOException {
+    void aBackupIsCreatedAndPassesVerification() throws InterruptedException, IOException {
         TestReply asked = server.operator().post(PATH, Json.object().put("note", "before the upgrade"));
         assertThat(asked.status()).isEqualTo(202);
         assertThat(asked.json().at("/receipt/wait/kind").asText()).isEqualTo("cluster_backup");
@@ -79,7 +79,7 @@ class ClusterBackupsTest {
     }
 
     @Test
-    void aFileThatWasChangedOrIsGoneIsSaidToBe() throws InterruptedException, IOException {
+    void verificationReportsAModifiedOrMissingFile() throws InterruptedException, IOException {
         String id = summary();
         Path file = directory().resolve(id + ".vtbackup");
         Files.write(file, new byte[] {0}, StandardOpenOption.APPEND);

@@ -133,7 +133,7 @@ class BlobFetcherTest {
     }
 
     @Test
-    void contentThatNobodyHasIsNotThere() throws Exception {
+    void fetchFailsIfNoServerHasTheBlob() throws Exception {
         peers.sources.put("one", offset -> {
             throw new BlobAbsentException("no");
         });
@@ -141,7 +141,7 @@ class BlobFetcherTest {
     }
 
     @Test
-    void whatBrokeOffGoesOnAtAnotherServer() throws Exception {
+    void anInterruptedTransferResumesFromAnotherServer() throws Exception {
         peers.sources.put("one", offset -> new ByteArrayInputStream(CONTENT, 0, 70_000));
         peers.sources.put("two", GOOD);
 
@@ -167,7 +167,7 @@ class BlobFetcherTest {
 
     /** A good server is not blamed for wrong bytes that another server sent before it disconnected. */
     @Test
-    void aWrongBeginningOfAnotherIsThrownAway() throws Exception {
+    void aCorruptPartialTransferIsDiscarded() throws Exception {
         byte[] wrong = new byte[70_000];
         peers.sources.put("one", offset -> new ByteArrayInputStream(wrong));
         peers.sources.put("two", GOOD);
@@ -215,7 +215,7 @@ class BlobFetcherTest {
     }
 
     @Test
-    void whoeverWaitsSharesOneTransfer() throws Exception {
+    void concurrentFetchesShareOneTransfer() throws Exception {
         CountDownLatch go = new CountDownLatch(1);
         peers.sources.put("one", offset -> {
             awaitUninterruptibly(go);
@@ -231,7 +231,7 @@ class BlobFetcherTest {
     }
 
     @Test
-    void whoeverWaitsTooLongIsToldToTryAgainAndTheTransferGoesOn() throws Exception {
+    void aTimedOutFetchIsRetryableAndTheTransferContinues() throws Exception {
         CountDownLatch go = new CountDownLatch(1);
         peers.sources.put("one", offset -> {
             awaitUninterruptibly(go);
@@ -287,7 +287,7 @@ class BlobFetcherTest {
     }
 
     @Test
-    void theOnlyVoterWaitsForNobody() throws IOException {
+    void aSingleVoterDoesNotWaitForReplication() throws IOException {
         peers.sources.put("observer", GOOD);
         ReplicatedBlobs alone = new ReplicatedBlobs(
                 store,
@@ -298,7 +298,7 @@ class BlobFetcherTest {
     }
 
     @Test
-    void sizesThatCannotBeAreNotBelieved() {
+    void impossibleSizesFromPeersAreIgnored() {
         peers.sources.put("liar", GOOD);
         Set<OciDigest> asked = Set.of(BLOB.digest(), OciDigest.of(new byte[0]), OciDigest.of("x".getBytes(UTF_8)));
         assertThat(blobs.uploads("acme/web", asked)).isEmpty();

@@ -51,7 +51,7 @@ class BlobUpkeepTest {
     }
 
     @Test
-    void whatNobodyNamesGoesAfterADay() throws Exception {
+    void unreferencedBlobsAreCollectedAfterADay() throws Exception {
         OciDigest orphan = upload("acme/web", "orphan");
         OciDigest referenced = push("acme/web", "v1", "named");
 
@@ -108,7 +108,7 @@ class BlobUpkeepTest {
     }
 
     @Test
-    void nothingGoesWhileItIsNotSureWhatIsNamed() throws Exception {
+    void nothingIsCollectedWhileReferencesMayBeStale() throws Exception {
         upload("acme/web", "orphan");
         server.advance(LATER);
         assertThat(upkeep(limit -> false).collect()).isEmpty();
@@ -205,7 +205,7 @@ class BlobUpkeepTest {
 
     /** Content shared between images counts once towards the quota, and deleted content does not count. */
     @Test
-    void anOrgPushesAsMuchAsItMayHave() throws Exception {
+    void pushesAreLimitedByTheOrgQuota() throws Exception {
         OciDigest manifest = push("acme/web", "v1", "layer");
         int one = "layer".length() + manifest("layer").length();
         assertThat(used()).isEqualTo(one);

@@ -67,7 +67,7 @@ class ConfigDeciderTest {
     }
 
     @Test
-    void whatIsLeftOutIsItsDefaultAgain() {
+    void anOmittedKeyRevertsToItsDefault() {
         ConfigEvent event = accepted(after("{\"raft\": {\"desired_voters\": 5}}"), set("{}"));
 
         assertThat(event.revision()).isEqualTo(2);

@@ -48,7 +48,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void beforeAnybodySaysAnythingTheDefaultsAreInForce() {
+    void theDefaultsApplyBeforeTheFirstRevision() {
         TestReply reply = operator.get(CONFIG);
 
         assertThat(reply.header("ETag")).isEqualTo("\"0\"");
@@ -87,7 +87,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void whatIsWrongIsNamedAtOnceAndChangesNothing() {
+    void allViolationsAreReportedTogetherAndNothingChanges() {
         String wrong = "{\"raft\": {\"desired_voter\": 3}, \"detection\": {\"suspect_after_seconds\": 2}}";
         TestReply reply = set(0, wrong);
 
@@ -192,7 +192,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void whatIsLiveIsActedOnAtOnce() {
+    void changedLimitsApplyWithoutARestart() {
         byte[] large = new byte[70_000];
         Arrays.fill(large, (byte) ' ');
         large[0] = '{';

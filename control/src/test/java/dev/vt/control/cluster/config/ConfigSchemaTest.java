@@ -137,7 +137,7 @@ class ConfigSchemaTest {
     }
 
     @Test
-    void whatAnotherProgramFoundValidIsReadAsFarAsItIsUnderstood() {
+    void lenientReadingIgnoresUnknownKeysAndInvalidValues() {
         ClusterConfig config = ConfigSchema.lenient(ConfigDocuments.parse("""
                 {"raft": {"desired_voters": 5, "brand_new": true}, "future": {"x": 1}, "limits": {"page_items": 100000}}"""));
 
@@ -146,7 +146,7 @@ class ConfigSchemaTest {
     }
 
     @Property(tries = 500)
-    void noDocumentIsTooOdd(@ForAll("documents") ObjectNode document) {
+    void anyDocumentIsValidOrHasViolations(@ForAll("documents") ObjectNode document) {
         switch (ConfigSchema.read(document)) {
             case Reading.Invalid(List<Violation> found) -> assertThat(found).isNotEmpty();
             case Reading.Valid(ObjectNode complete, ClusterConfig config) -> {

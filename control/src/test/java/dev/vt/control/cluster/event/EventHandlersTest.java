@@ -59,7 +59,7 @@ class EventHandlersTest {
     }
 
     @Test
-    void pagesGoOnAfterTheLastEvent() {
+    void pagingResumesAfterTheLastEvent() {
         for (int i = 0; i < 5; i++) {
             project("p" + i);
         }
@@ -129,7 +129,7 @@ class EventHandlersTest {
     }
 
     @Test
-    void linesAreTheSameObjects() throws IOException {
+    void anNdjsonStreamHasAHeadAndThenEvents() throws IOException {
         project("one");
         HttpResponse<InputStream> stream =
                 client.stream(org + "/events/stream?after_event_id=0", "application/x-ndjson");

@@ -17,7 +17,7 @@ class CapabilitiesTest {
     }
 
     @Test
-    void aClientSeesWhatThisServerCan() {
+    void capabilitiesListFeaturesLimitsAndDrivers() {
         assertThat(capabilities().path("api").asText()).isEqualTo("v1");
         assertThat(capabilities().path("features").toString()).contains("\"app\"", "\"node\"");
         assertThat(capabilities().path("schemas")).isNotEmpty();
@@ -31,7 +31,7 @@ class CapabilitiesTest {
 
     /** A request for a feature that this server lacks is refused, not ignored. */
     @Test
-    void whatItCannotIsNotSupported() {
+    void anUnavailableOperationAnswersNotSupported() {
         String self =
                 server.operator().get("/v1/cluster").json().path("server_id").asText();
         assertThat(server.operator()

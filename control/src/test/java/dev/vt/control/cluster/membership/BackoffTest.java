@@ -45,7 +45,7 @@ class BackoffTest {
     }
 
     @Test
-    void aTryThatIsDueEarlierThanThePeriodIsMadeThen() {
+    void aRetryDueBeforeThePeriodShortensTheWait() {
         assertThat(Backoff.NONE.until(START, PERIOD)).isEqualTo(PERIOD);
         Backoff once = Backoff.NONE.failed(START, 1);
         assertThat(once.until(START, PERIOD)).isEqualTo(Duration.ofSeconds(1));

@@ -49,7 +49,7 @@ class ClusterHandlersTest {
     }
 
     @Test
-    void inDirectModeTheLeaderStaysAndNobodyVotes() {
+    void directModeRefusesMembershipAndLeadershipChanges() {
         JsonNode cluster = operator.get("/v1/cluster").json();
         assertThat(cluster.path("server_id")).isEqualTo(cluster.path("leader_id"));
         String path = "/v1/servers/" + cluster.path("server_id").asText();
@@ -67,7 +67,7 @@ class ClusterHandlersTest {
     }
 
     @Test
-    void theZoneOfAServerIsSaidAndTakenBack() {
+    void theZoneOfAServerIsSetAndCleared() {
         String path = "/v1/servers/"
                 + operator.get("/v1/cluster").json().path("server_id").asText();
         assertThat(operator.get(path).json().path("zone").asText()).isEmpty();

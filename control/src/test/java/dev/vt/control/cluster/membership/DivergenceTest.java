@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that the majority determines the correct state, or else the leader. */
 class DivergenceTest {
     @Test
-    void whoDiffersFromTheMajorityIsWrongEvenTheLeader() {
+    void aServerThatDiffersFromTheMajorityHasDivergedEvenIfItLeads() {
         assertThat(Divergence.diverged(Map.of("a", "1", "b", "1", "c", "2"), 3, "a"))
                 .containsExactly("c");
         assertThat(Divergence.diverged(Map.of("a", "2", "b", "1", "c", "1"), 3, "a"))
@@ -37,7 +37,7 @@ class DivergenceTest {
     }
 
     @Test
-    void withNeitherNobodyCanTell() {
+    void withoutAMajorityOrALeaderNoServerHasDiverged() {
         assertThat(Divergence.diverged(Map.of("a", "1", "b", "2"), 3, "")).isEmpty();
         assertThat(Divergence.diverged(Map.of("a", "1", "b", "2"), 3, "c")).isEmpty();
         assertThat(Divergence.diverged(Map.of(), 3, "c")).isEmpty();
@@ -80,7 +80,7 @@ class DivergenceTest {
 
     /** A server without a digest for an event might agree with the server that differs from the leader. */
     @Test
-    void theLeaderDecidesOnlyWhenAllThatAnswerTell() {
+    void theLeaderBreaksATieOnlyIfEveryReachableServerReportedDigests() {
         Map<String, List<ViewDigests>> two =
                 Map.of("a", List.of(at(10, "orgs@1", "1")), "b", List.of(at(10, "orgs@1", "2")));
         assertThat(Divergence.viewsDiverged(two, 3, "a")).isEqualTo(Map.of("b", Set.of("orgs@1")));

@@ -106,7 +106,7 @@ class EventCompatibilityTest {
     }
 
     @Test
-    void whatIsClosedGoesOnSayingTheSame() throws IOException {
+    void lockedEventSchemasKeepTheirMeaning() throws IOException {
         Set<String> now = lines();
         assertThat(misread(new TreeSet<>(Files.readAllLines(LOCK)), now))
                 .as("add a new version of the event")

@@ -69,7 +69,7 @@ class FailedServersTest {
     }
 
     @Test
-    void whoIsNoMemberYetIsNotSilent() {
+    void aServerThatHasNotJoinedYetIsNotRemoved() {
         voters("a");
         observer("b");
         silence.remove("b");
@@ -87,7 +87,7 @@ class FailedServersTest {
     }
 
     @Test
-    void ofSeveralTheOneSilentLongestGoesFirst() {
+    void theLongestSilentServerIsRemovedFirst() {
         voters("a", "b", "c", "d", "e");
         silence.put("d", LIMIT.plusSeconds(1));
         silence.put("e", LIMIT);

@@ -138,7 +138,7 @@ class FeatureLevelTest {
     }
 
     @Test
-    void whoeverHasLeftHoldsNobodyBack() {
+    void aRemovedServerDoesNotHoldBackTheLevel() {
         found();
         log.append(log.batch().event("server", "srv_00000000000000000000000002", "server.joined", joined("b")));
         assertThat(reconciler(2).reconcile().changed()).isZero();
@@ -156,7 +156,7 @@ class FeatureLevelTest {
 
     /** A server of the previous version would halt on an unknown event. */
     @Test
-    void whatIsNotInAClosedLevelIsOfTheOpenOne() {
+    void newEventTypesBelongToTheOpenLevel() {
         EventSchemas schemas = FeatureLevels.applied(EventSchemas.builder())
                 .resource(ClusterFeature.class, "cluster.events.json")
                 .document(Json.parse("{\"gadget.made@1\": {\"type\": \"object\"}}"))

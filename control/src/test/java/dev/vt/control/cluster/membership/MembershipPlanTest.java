@@ -88,7 +88,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoJoinedIsAddedOneAtATime() {
+    void joinedServersAreAddedOneAtATime() {
         member("a", true);
         known("a", "b", "c");
         assertThat(next(3)).contains(new Step.Add("b", "h-b:3"));
@@ -107,7 +107,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoIsBehindOrSilentGetsNone() {
+    void aLaggingOrSilentObserverIsNotPromoted() {
         member("a", true);
         member("b", false);
         member("c", false);
@@ -118,7 +118,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoCameUpJustNowWaitsForItsVote() {
+    void aRecentlyStartedObserverIsNotPromotedYet() {
         member("a", true);
         member("b", false);
         known("a", "b");
@@ -129,7 +129,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void tooFewThatMayHaveAVoteIsSaid() {
+    void tooFewEligibleVotersAreReported() {
         member("a", true);
         member("b", true);
         known("a", "b");
@@ -141,7 +141,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoLeftIsRemovedFirst() {
+    void aServerThatLeftIsRemovedFirst() {
         member("a", true);
         member("b", true);
         member("c", true);
@@ -172,7 +172,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoShallHaveNoVoteLosesIt() {
+    void anIneligibleVoterIsDemoted() {
         member("a", true);
         member("b", true);
         member("c", true);
@@ -187,7 +187,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoShallHaveNoVoteGetsNone() {
+    void anIneligibleObserverIsNotPromoted() {
         member("a", true);
         member("b", false);
         without.add("b");
@@ -196,7 +196,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void aLeaderThatShallHaveNoVoteHandsOverToWhoKeepsIt() {
+    void anIneligibleLeaderHandsOverToAnEligibleVoter() {
         member("a", true);
         member("b", true);
         member("c", true);
@@ -208,7 +208,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void ofTooManyVotersTheDeadGoesFirstAndTheLeaderLast() {
+    void surplusVotersAreDemotedSilentFirstAndLeaderLast() {
         member("a", true);
         member("b", true);
         member("c", true);
@@ -232,7 +232,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void aServerWithoutAZoneBringsNone() {
+    void aServerWithoutAZoneDoesNotCountAsANewZone() {
         zones.putAll(Map.of("a", "x", "c", "y"));
         member("a", true);
         member("b", false);
@@ -243,7 +243,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void ofTooManyVotersDoubledZonesGiveFirst() {
+    void surplusVotersThatShareAZoneAreDemotedFirst() {
         zones.putAll(Map.of("a", "x", "b", "y", "c", "y", "d", "z"));
         member("a", true);
         member("b", true);

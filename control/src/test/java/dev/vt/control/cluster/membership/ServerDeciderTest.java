@@ -74,7 +74,7 @@ class ServerDeciderTest {
     }
 
     @Test
-    void whatHoldsAlreadyIsUnchanged() {
+    void aNoOpPromotionOrDemotionIsUnchanged() {
         Server a = voter("a");
         Server b = server("b", false);
         assertThat(decide(a, Command.PROMOTE)).isEqualTo(Decision.unchanged());
@@ -102,7 +102,7 @@ class ServerDeciderTest {
     }
 
     @Test
-    void aVoteThatIsWantedAwayCountsAsGone() {
+    void aPendingDemotionCountsAgainstTheQuorum() {
         voters.addAll(Set.of("a", "b", "c"));
         Server a = server("a", true);
         server("b", false);
@@ -116,7 +116,7 @@ class ServerDeciderTest {
     }
 
     @Test
-    void inDirectModeNobodyVotes() {
+    void directModeRefusesPromotionDemotionAndRemoval() {
         Server a = server("a", true);
         Facts direct = new Facts(false, live, Set.of("a"), Set.of("a"), "a", Map.of());
         refused(ServerDecider.decide(a, Command.PROMOTE, direct), ErrorCode.NOT_SUPPORTED);
@@ -134,7 +134,7 @@ class ServerDeciderTest {
     }
 
     @Test
-    void leadershipGoesToNobodyWithoutAVoteOrBehind() {
+    void leadershipIsNotTransferredToAnObserverOrALaggingVoter() {
         voter("a");
         Server b = voter("b");
         refused(ServerDecider.transfer(server("c", true), facts()), ErrorCode.SERVER_NOT_VOTER);

@@ -120,7 +120,7 @@ class MetricsTest {
     }
 
     @Test
-    void whatHasTooManySeriesIsCutAndNothingUndeclaredIsWritten() {
+    void seriesAreCappedAndUndeclaredMetricsAreRefused() {
         try (ServerMetrics metrics = new ServerMetrics()) {
             for (int i = 0; i < 500; i++) {
                 metrics.answered("GET", "/v1/" + i, 200);

@@ -131,7 +131,7 @@ class DeployOutcomeTest {
     }
 
     @Test
-    void whatNoNodeCanRunIsRefusedByThePlanAndByTheDeploy() {
+    void planAndDeployRefuseAProcessThatFitsNoNode() {
         shop.confirmNone();
         String huge = Shop.MANIFEST.replace("256Mi", "64Gi");
         String release = shop.released("one", huge);

@@ -94,7 +94,7 @@ class NodeDeletionTest {
     }
 
     @Test
-    void itsStreamIsCutItsNameIsFreeAndItsAddressIsNot() {
+    void deletionClosesTheStreamAndFreesTheNameButNotTheAddress() {
         try (TestMember first = TestMember.enrolled(server, "node", "n1")) {
             var link = first.hello();
             link.next();

@@ -23,7 +23,7 @@ class LiveTargetsTest {
     }
 
     @Test
-    void whatCanChangeUnderARunningVmIsNotCertain() {
+    void versionAndCpuMismatchesAreNotDefiniteObstacles() {
         assertThat(SOURCE.obstacleOn(new Offer("kvm", "7.2.19", CPU)))
                 .contains(new Obstacle("the VM's node has QEMU 10.0.2, and the target has 7.2.19", false));
         assertThat(SOURCE.obstacleOn(new Offer("kvm", "10.0.2", new GuestCpu("Milan", List.of()))))

@@ -203,7 +203,7 @@ class VmDeciderTest {
     }
 
     @Test
-    void itsDiskIsFreedBeforeItIsGone() {
+    void deletionCompletesOnlyAfterTheNodeHasFreedTheDisk() {
         VmState deleting = after(RUNNING, new VmCommand.Delete(true));
         assertThat(deleting).isInstanceOf(VmState.Deleting.class);
         assertThat(events(deleting, reported(1, VmStatus.STOPPED))).isEmpty();

@@ -79,7 +79,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void restoredAuthorityIsTheSame() throws GeneralSecurityException {
+    void aRestoredCaSignsWithTheSameKey() throws GeneralSecurityException {
         CertificateAuthority again =
                 CertificateAuthority.restore(authority.encodedKey(), authority.pem(), () -> life, clock);
         X509Certificate member =

@@ -29,7 +29,7 @@ class RaftTlsTest {
     }
 
     @Test
-    void whoWasRemovedIsNotLetInButStillTold() {
+    void aRemovedServerIsRefusedAsAClientButTrustedAsAServer() {
         tls.install(authority.newServer(A, CLUSTER, List.of("127.0.0.1")));
         X509Certificate[] chain = server(B);
         assertThatCode(() -> trust.checkClientTrusted(chain, "EC")).doesNotThrowAnyException();

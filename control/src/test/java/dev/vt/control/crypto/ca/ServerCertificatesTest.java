@@ -50,7 +50,7 @@ class ServerCertificatesTest {
     }
 
     @Test
-    void theyAreRenewedFromTwoThirdsOn() {
+    void certificatesAreRenewedAtTwoThirdsOfTheirLifetime() {
         ServerCertificates certificates = certificates();
         certificates.renew();
         X509Certificate first = identity();
@@ -129,7 +129,7 @@ class ServerCertificatesTest {
 
     /** Checks the trusted CAs and the accepted certificates at each step of a rotation. */
     @Test
-    void anAuthorityChangesUnderAServerThatRuns() {
+    void theCaRotatesWithoutAServerRestart() {
         ServerCertificates certificates = certificates();
         certificates.renew();
         ServerIdentity old = ServerIdentity.load(directory).orElseThrow();

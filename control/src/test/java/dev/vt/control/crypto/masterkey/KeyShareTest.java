@@ -58,7 +58,7 @@ class KeyShareTest {
     }
 
     @Test
-    void aShareIsReadAsPeopleWriteItAndEachWrongCharacterIsNoticed() {
+    void shareTextToleratesFormattingAndDetectsEachTypo() {
         byte[] value = new byte[61];
         RANDOM.nextBytes(value);
         KeyShare share = new KeyShare(-7, 2, 3, value);

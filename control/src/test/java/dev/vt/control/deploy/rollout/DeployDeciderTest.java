@@ -95,7 +95,7 @@ class DeployDeciderTest {
     }
 
     @Test
-    void whatHoldsAlreadyIsUnchangedUnlessItFailed() {
+    void anIdenticalDeployIsUnchangedUnlessTheLastOneFailed() {
         Start same = start("deploy", plan(List.of(), SAME), null, false);
 
         assertThat(decide(same, facts(Gate.OPEN))).isEqualTo("unchanged");

@@ -326,7 +326,7 @@ class DeployHandlersTest {
     }
 
     @Test
-    void aFailedDeployIsWorthAnother() {
+    void aFailedReleaseCanBeDeployedAgain() {
         String first = shop.deployed("one", Shop.MANIFEST);
         String release = shop.client()
                 .get(shop.org() + "/deploys/" + first)

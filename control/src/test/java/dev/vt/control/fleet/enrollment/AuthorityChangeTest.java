@@ -84,7 +84,7 @@ class AuthorityChangeTest {
     }
 
     @Test
-    void itIsTrustedEverywhereThenItIssuesThenTheOldOneIsDropped() {
+    void aNewCaIsTrustedThenIssuesAndThenReplacesTheOldOne() {
         String old = authority().path("fingerprint").asText();
         assertThat(authority().path("step").asText()).isEqualTo("settled");
         assertThat(advance(false).code()).isEqualTo("invalid_state");
@@ -142,7 +142,7 @@ class AuthorityChangeTest {
 
     /** A rotation resumes at the same step after a restart. */
     @Test
-    void whoIsAwaitedInVainIsLeftBehindByForceOnly() {
+    void rotationSkipsAnUnresponsiveMemberOnlyByForce() {
         try (TestMember node = TestMember.enrolled(server, "node", "n1")) {
             node.hello().next();
             rotate();

@@ -25,7 +25,7 @@ class EnrollmentDeciderTest {
     }
 
     @Test
-    void expiredForeignUsedRevokedAndUnknownAreTheSameRefusalSc1() {
+    void expiredForeignUsedRevokedAndUnknownAreTheSameRefusal() {
         List<Decision<EnrollmentEvent>> refusals = List.of(
                 consume(OPEN, MemberKind.NODE, NOW.plus(Duration.ofHours(1))),
                 consume(OPEN, MemberKind.EDGE, NOW),

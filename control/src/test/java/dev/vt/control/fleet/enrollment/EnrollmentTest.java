@@ -107,7 +107,7 @@ class EnrollmentTest {
     }
 
     @Test
-    void aTokenWorksOnceSc1() {
+    void aTokenWorksOnce() {
         String token = TestMember.token(server, "node");
         try (TestMember stranger = TestMember.stranger(server)) {
             stranger.enroll(TestMember.request("node", token, name(), key()));
@@ -116,7 +116,7 @@ class EnrollmentTest {
     }
 
     @Test
-    void whoDidNotHearTheAnswerGetsItAgain() {
+    void aRepeatedEnrollmentGetsTheSameResponse() {
         String wireguard = Base64.getEncoder().encodeToString("another machine's key, 32 bytes.".getBytes(US_ASCII));
         for (String kind : List.of("node", "edge")) {
             KeyPair key = key();
@@ -133,7 +133,7 @@ class EnrollmentTest {
     }
 
     @Test
-    void ofMachinesThatRaceWithOneTokenOneGetsInSc2() throws Exception {
+    void onlyOneConcurrentEnrollmentWithATokenSucceeds() throws Exception {
         String token = TestMember.token(server, "node");
         List<Callable<String>> race = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
@@ -177,7 +177,7 @@ class EnrollmentTest {
     }
 
     @Test
-    void wrongForeignAndRevokedTokensAreOneAnswerSc1() {
+    void wrongForeignAndRevokedTokensAreOneAnswer() {
         String edgeToken = TestMember.token(server, "edge");
         String revoked = TestMember.token(server, "node");
         server.operator()
@@ -195,7 +195,7 @@ class EnrollmentTest {
     }
 
     @Test
-    void whatIsMalformedOrTakenDoesNotUseTheTokenUpSc2() {
+    void aMalformedRequestOrTakenNameDoesNotConsumeTheToken() {
         String token = TestMember.token(server, "node");
         String name = name();
         EnrollRequest good = TestMember.request("node", token, name, key());
@@ -223,7 +223,7 @@ class EnrollmentTest {
     }
 
     @Test
-    void aKnownWireguardKeyUsesTheTokenUpSc2() {
+    void aKnownWireguardKeyUsesTheTokenUp() {
         String wireguard = Base64.getEncoder().encodeToString(new byte[32]);
         try (TestMember stranger = TestMember.stranger(server)) {
             stranger.enroll(TestMember.request("node", TestMember.token(server, "node"), name(), key()).toBuilder()
@@ -286,7 +286,7 @@ class EnrollmentTest {
     }
 
     @Test
-    void withoutACertificateOnlyEnrollmentAnswersSc10() {
+    void withoutACertificateOnlyEnrollmentAnswers() {
         try (TestMember stranger = TestMember.stranger(server)) {
             assertThat(stranger.link().end().getCode()).isEqualTo(Status.Code.UNAUTHENTICATED);
             StatusRuntimeException refused = catchThrowableOfType(

@@ -209,7 +209,7 @@ class RenewalTest {
     }
 
     @Test
-    void oneWhoseCertificateEndedHasSevenDays() {
+    void anExpiredCertificateIsRenewableForSevenDays() {
         server.advance(Duration.ofDays(-15));
         try (TestMember node = TestMember.enrolled(server, "node", "n1");
                 TestMember late = TestMember.enrolled(server, "node", "n2")) {
@@ -241,7 +241,7 @@ class RenewalTest {
     }
 
     @Test
-    void whatProvesNothingIsRefused() {
+    void earlyOrUnauthenticatedRenewalsAreRefused() {
         try (TestMember node = TestMember.enrolled(server, "node", "n1");
                 TestMember other = TestMember.enrolled(server, "node", "n2")) {
             assertThat(refusal(request(node, key()))).as("too early").isEqualTo("invalid_state");

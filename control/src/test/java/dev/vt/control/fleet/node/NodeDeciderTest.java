@@ -35,7 +35,7 @@ class NodeDeciderTest {
     }
 
     @Test
-    void everyTransitionByPeopleIsAllowedOrRefusedAsTheTableSays() {
+    void everyOperatorTransitionMatchesTheTable() {
         for (Admission from : Admission.values()) {
             for (Admission to : Admission.values()) {
                 Decision<NodeEvent> decision =

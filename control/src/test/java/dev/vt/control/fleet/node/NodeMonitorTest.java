@@ -218,7 +218,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void ifMostNodesFallSilentNobodyIsGivenUp() {
+    void massSuspicionMarksOnlyFencedNodesOffline() {
         List<String> all = List.of(node(1), node(2), node(3));
         connected.clear();
         log.clock().advance(Duration.ofSeconds(70));

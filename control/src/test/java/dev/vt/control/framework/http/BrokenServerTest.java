@@ -28,7 +28,7 @@ class BrokenServerTest {
     }
 
     @Test
-    void aHaltedLogSaysSoAndReadsGoOn() throws SQLException {
+    void aHaltedLogRefusesWritesAndStillServesReads() throws SQLException {
         server.skipVerification();
         TestClient operator = server.operator();
         String projects = "/v1/orgs/" + server.orgId() + "/projects";

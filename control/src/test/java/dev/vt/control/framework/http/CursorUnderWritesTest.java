@@ -22,7 +22,7 @@ class CursorUnderWritesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"asc", "desc"})
-    void whatStaysComesExactlyOnce(String order) throws InterruptedException {
+    void pagingReturnsEachStableItemExactlyOnce(String order) throws InterruptedException {
         TestClient client = server.operator();
         String projects = "/v1/orgs/" + server.orgId() + "/projects";
         List<String> staying = new ArrayList<>();

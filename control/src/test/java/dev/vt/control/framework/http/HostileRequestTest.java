@@ -105,7 +105,7 @@ class HostileRequestTest {
     }
 
     @Test
-    void whatIsNotARequestIsRefusedOrClosed() throws IOException {
+    void aMalformedRequestIsRefusedOrClosed() throws IOException {
         List<byte[]> requests = new ArrayList<>();
         for (String text : new String[] {
             "GET /v1/orgs?limit=%zz HTTP/1.1\r\nHost: x\r\n\r\n",

@@ -70,7 +70,7 @@ class HttpServerTest {
     }
 
     @Test
-    void answersAndRefusalsCarryTheHeadersOfSC14() {
+    void everyResponseHasTheSecurityHeaders() {
         for (String path : new String[] {"/v1/version", "/v1/auth/whoami", "/nowhere"}) {
             TestReply reply = server.anonymous().get(path);
             assertThat(reply.header("X-Content-Type-Options")).isEqualTo("nosniff");
@@ -156,7 +156,7 @@ class HttpServerTest {
     }
 
     @Test
-    void readsWaitForTheEventTheClientHasSeenS16() {
+    void readsWaitForTheEventTheClientHasSeen() {
         TestClient operator = server.operator();
         TestReply made = operator.post("/v1/orgs", Json.object().put("name", "later"));
         String head = made.header("Vt-Event-Id");
@@ -186,7 +186,7 @@ class HttpServerTest {
     }
 
     @Test
-    void whatIsNotHttpIsRefusedAndTheServerLives() throws IOException {
+    void nonHttpInputIsRefusedAndTheServerStaysHealthy() throws IOException {
         for (String raw : new String[] {
             "GARBAGE\r\n\r\n", "GET / HTTP/9.9\r\n\r\n", "GET /\u0001 HTTP/1.1\r\nHost: x\r\n\r\n", "\r\n\r\n\r\n"
         }) {

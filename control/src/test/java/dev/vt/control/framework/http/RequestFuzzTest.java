@@ -118,7 +118,7 @@ class RequestFuzzTest {
     }
 
     @Property(tries = 300)
-    void aCursorGoesOnWhereItSaysAndNowhereElse(@ForAll String key, @ForAll String other) {
+    void aCursorResumesAtItsKeyAndIsBoundToItsPath(@ForAll String key, @ForAll String other) {
         PageRequest first = PageRequest.of("/a", Map.of("name", List.of(other)), 200);
         String cursor = first.cursorAfter(key);
         assertThat(PageRequest.of("/a", Map.of("name", List.of(other), "cursor", List.of(cursor)), 200)

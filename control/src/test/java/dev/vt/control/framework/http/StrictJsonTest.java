@@ -50,7 +50,7 @@ class StrictJsonTest {
                 "{\"a\":1,}",
                 "// x\n{}"
             })
-    void whatIsNotOneCleanObjectIsMalformed(String json) {
+    void anythingButOneValidObjectIsMalformed(String json) {
         assertThat(codeOf(() -> bind(json))).isEqualTo(ErrorCode.MALFORMED_BODY);
     }
 
@@ -92,7 +92,7 @@ class StrictJsonTest {
     }
 
     @Test
-    void unknownFieldsNamePathAndNearestA4() {
+    void unknownFieldsNamePathAndNearest() {
         assertThatThrownBy(() -> bind("{\"inners\":[{\"siez\":1}]}"))
                 .isInstanceOfSatisfying(ProblemException.class, e -> {
                     assertThat(e.problem().code()).isEqualTo(ErrorCode.UNKNOWN_FIELD);

@@ -12,7 +12,7 @@ class CancellableWaitTest {
     private final CancellableWait wait = new CancellableWait();
 
     @Test
-    void endsAWaitThatIsOn() throws InterruptedException {
+    void cancelInterruptsAWaitInProgress() throws InterruptedException {
         CountDownLatch waits = new CountDownLatch(1);
         AtomicBoolean endedEarly = new AtomicBoolean();
         Thread waiter = Thread.ofVirtual().start(() -> {

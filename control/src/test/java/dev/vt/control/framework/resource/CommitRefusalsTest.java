@@ -66,7 +66,7 @@ class CommitRefusalsTest {
     }
 
     @Test
-    void anOutcomeThatStaysUnknownSaysSo() {
+    void anUnknownOutcomeIsReportedAsCommitUnknown() {
         assertThat(codeOf(new AppendResult.Unknown("no answer"), OptionalLong.of(1)))
                 .isEqualTo("commit_unknown");
     }
@@ -79,7 +79,7 @@ class CommitRefusalsTest {
     }
 
     @Test
-    void whoDoesNotLeadAppendsNothing() {
+    void anAppendWithoutLeadershipIsReportedAsNoLeader() {
         assertThat(codeOf(new AppendResult.Unknown("never asked"), OptionalLong.empty()))
                 .isEqualTo("no_leader");
     }

@@ -146,7 +146,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void ofManyAtOnceOneIsAppliedAndTheOthersAreReplayed() throws Exception {
+    void concurrentDuplicatesApplyOnceAndReplayTheRest() throws Exception {
         List<TestReply> replies = atOnce(8, i -> client.key("key-00000001").post(projects, named("web")));
 
         assertThat(replies).allSatisfy(reply -> assertThat(reply.status()).isEqualTo(201));

@@ -89,7 +89,7 @@ class AuditExportTest {
     }
 
     @Test
-    void theExportIsInItself() {
+    void theExportContainsItsOwnAuditRecord() {
         List<JsonNode> lines = export(server.operator(), "/v1/audit/export");
 
         assertThat(records(lines).getLast().at("/event/payload/action").asText())
@@ -97,7 +97,7 @@ class AuditExportTest {
     }
 
     @Test
-    void aChangedRecordProvesNothing() {
+    void aModifiedRecordFailsVerification() {
         makeTokens(1);
         ObjectNode record =
                 records(export(server.operator(), "/v1/audit/export")).getLast().deepCopy();

@@ -62,7 +62,7 @@ class AuditTrailTest {
     }
 
     @Test
-    void readingLogsOfAProtectedEnvironmentIsRecordedLg14() {
+    void readingLogsOfAProtectedEnvironmentIsRecorded() {
         Shop shop = Shop.on(server);
         TestClient operator = server.operator();
         operator.get(shop.env() + "/logs");

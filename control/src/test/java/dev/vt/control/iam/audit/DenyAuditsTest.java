@@ -86,7 +86,7 @@ class DenyAuditsTest {
     }
 
     @Test
-    void whatIsNotSensitiveIsNotWritten() {
+    void aDeniedNonSensitiveRequestIsNotAudited() {
         assertThat(reader().get("/v1/orgs/" + server.orgId() + "/projects").code())
                 .isEqualTo("insufficient_scope");
 

@@ -134,7 +134,7 @@ class CallerCacheTest {
     }
 
     @Test
-    void whoIsKnownIsNotLookedUpAgain() {
+    void aCachedCallerIsNotLookedUpAgain() {
         callers.authenticate(TOKEN);
         callers.authenticate(TOKEN);
         assertThat(records.asked).isEqualTo(1);
@@ -144,7 +144,7 @@ class CallerCacheTest {
     }
 
     @Test
-    void aBatchThatTouchesATokenMakesItWorthNothing() {
+    void aTokenEventInvalidatesTheCache() {
         callers.authenticate(TOKEN);
         records.revoked = true;
         changes.changed(batch(List.of(event("token.revoked")), List.of()));
@@ -155,7 +155,7 @@ class CallerCacheTest {
     }
 
     @Test
-    void aBatchOfSideRecordsOnlyDoesSo() {
+    void aCredentialSideRecordInvalidatesTheCache() {
         callers.session(TOKEN);
         changes.changed(batch(List.of(), List.of(new SideOperation.Delete(Credentials.KIND, "key"))));
         callers.session(TOKEN);
@@ -164,7 +164,7 @@ class CallerCacheTest {
     }
 
     @Test
-    void aSnapshotThatIsInstalledDoesSo() {
+    void anInstalledSnapshotInvalidatesTheCache() {
         callers.authenticate(TOKEN);
         changes.everything();
         callers.authenticate(TOKEN);
@@ -173,7 +173,7 @@ class CallerCacheTest {
     }
 
     @Test
-    void whatHasNothingToDoWithCallersDoesNot() {
+    void anUnrelatedBatchKeepsTheCache() {
         callers.authenticate(TOKEN);
         changes.changed(batch(
                 List.of(event("instance.status_changed")), List.of(new SideOperation.Delete("idempotency", "key"))));

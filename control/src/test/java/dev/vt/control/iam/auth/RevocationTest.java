@@ -41,7 +41,7 @@ class RevocationTest {
     }
 
     @Test
-    void aMemberWhoseRoleChangedOrWhoIsRemovedHasOtherRightsAtOnce() {
+    void aRemovedMemberLosesAccessImmediately() {
         People.Person person = People.member(server, "ann@example.com", "developer");
         TestClient client = person.token(List.of("projects:read", "apps:write"), null);
         assertThat(client.get(projects()).status()).isEqualTo(200);
@@ -77,7 +77,7 @@ class RevocationTest {
 
     /** A change to a table that is missing from the list would not invalidate the cache. */
     @Test
-    void theViewsThatSayWhoACallerIsAreViewsOfThisServer() {
+    void everyCredentialTableIsACoreView() {
         Set<String> tables = server.control().projections().core().stream()
                 .map(Projection::tables)
                 .flatMap(List::stream)

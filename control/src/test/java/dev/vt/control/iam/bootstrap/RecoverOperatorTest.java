@@ -82,7 +82,7 @@ class RecoverOperatorTest {
     }
 
     @Test
-    void itIsForAServersDataDirectory() {
+    void theCommandRequiresAServerDataDirectory() {
         assertThat(command(Path.of("/nonexistent"))).isEqualTo(4);
     }
 
@@ -105,7 +105,7 @@ class RecoverOperatorTest {
     }
 
     @Test
-    void whoLostTheAuthenticatorSignsInWithoutIt() throws IOException {
+    void recoveryRemovesALostAuthenticator() throws IOException {
         server.bootstrapped();
         recover(code(), EMAIL);
         People.Person operator = People.signIn(server, server.bootstrapped().userId(), EMAIL, PASSWORD);
@@ -146,7 +146,7 @@ class RecoverOperatorTest {
     }
 
     @Test
-    void itWorksOnceAndForAnHour() throws IOException {
+    void aCodeWorksOnceAndExpiresAfterAnHour() throws IOException {
         server.bootstrapped();
         String used = code();
         recover(used, EMAIL);
@@ -185,7 +185,7 @@ class RecoverOperatorTest {
 
     /** Creating a code is audited even if it is never used. */
     @Test
-    void itsMakingIsAuditedOnceByTheServerThatFindsIt() throws IOException, InterruptedException {
+    void codeCreationIsAuditedOnce() throws IOException, InterruptedException {
         server.bootstrapped();
         RecoveryAudit audit = new RecoveryAudit(
                 server.control().store(), server.control().system(), server.dataDir(), Clock.systemUTC(), "srv_test");
@@ -208,7 +208,7 @@ class RecoverOperatorTest {
     }
 
     @Test
-    void aCodeThatCannotBeAuditedLetsNobodyIn() throws IOException {
+    void aCodeIsRefusedIfItCannotBeAudited() throws IOException {
         server.bootstrapped();
         code();
         SystemMutations refusing = new SystemMutations(
@@ -241,7 +241,7 @@ class RecoverOperatorTest {
     }
 
     @Test
-    void itsUseIsAuditedAndTheCodeIsInNoEvent() throws IOException, InterruptedException {
+    void codeUseIsAuditedWithoutTheCode() throws IOException, InterruptedException {
         server.bootstrapped();
         String code = code();
         recover("vt_boot_wrong", EMAIL);

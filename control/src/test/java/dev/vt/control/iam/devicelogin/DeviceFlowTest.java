@@ -79,7 +79,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void aProgramIsLetInByAPerson() {
+    void anApprovedDeviceCodeYieldsTokensOnce() {
         People.Person person = person();
         JsonNode started = start();
 
@@ -156,7 +156,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void ofManyWhoRefreshAtOnceOneWins() throws InterruptedException, ExecutionException {
+    void onlyOneConcurrentRefreshSucceeds() throws InterruptedException, ExecutionException {
         String old = signedIn(person()).path("refresh_token").asText();
         List<Callable<TestReply>> racers = new ArrayList<>();
         for (int i = 0; i < 8; i++) {

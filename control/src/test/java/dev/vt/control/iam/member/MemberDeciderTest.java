@@ -52,7 +52,7 @@ class MemberDeciderTest {
     }
 
     @Test
-    void askingForWhatHoldsChangesNothing() {
+    void noOpCommandsAreUnchanged() {
         assertThat(decide(DEVELOPER, new MemberCommand.ChangeRole(Role.DEVELOPER), false, true))
                 .isEqualTo(Decision.unchanged());
         assertThat(decide(new MemberState.Gone(), new MemberCommand.Remove(), false, true))

@@ -132,7 +132,7 @@ class MemberHandlersTest {
     }
 
     @Test
-    void twoOwnersWhoRemoveEachOtherAtOnceLeaveOne() throws InterruptedException, ExecutionException {
+    void concurrentRemovalOfBothOwnersLeavesOne() throws InterruptedException, ExecutionException {
         String first = operator.get(members).json().at("/items/0/id").asText();
         TestReply second = add(address(), "owner");
         List<Callable<TestReply>> both = new ArrayList<>();

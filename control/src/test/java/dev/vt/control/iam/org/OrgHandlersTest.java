@@ -80,7 +80,7 @@ class OrgHandlersTest {
     }
 
     @Test
-    void anUnknownOrgLooksLikeOneOfSomebodyElse() {
+    void unknownAndMalformedOrgIdsGetTheSameNotFound() {
         TestReply unknown = operator.get("/v1/orgs/org_00000000000000000000000000");
         TestReply malformed = operator.get("/v1/orgs/x");
 

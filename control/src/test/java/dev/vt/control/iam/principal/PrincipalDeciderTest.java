@@ -46,7 +46,7 @@ class PrincipalDeciderTest {
     }
 
     @Test
-    void whoRotatesMayNotGainByIt() {
+    void rotationRequiresAllScopesOfThePrincipal() {
         PrincipalState powerful = new PrincipalState.Live(Set.of("cluster:admin"), null);
         PrincipalCommand rotate = new PrincipalCommand.Rotate("rot_1", "cred_1", Duration.ofHours(1));
 
@@ -58,7 +58,7 @@ class PrincipalDeciderTest {
     }
 
     @Test
-    void askingForWhatHoldsChangesNothing() {
+    void noOpCommandsAreUnchanged() {
         assertThat(PrincipalDecider.decide(
                         LIVE, new PrincipalCommand.SetScopes(Set.of("deploys:write"), "env_1"), DEVELOPER))
                 .isEqualTo(Decision.unchanged());

@@ -13,7 +13,7 @@ class QuotaDeciderTest {
             new QuotaEvent(Tier.SMALL, Map.of(Dimension.MAX_APPS, 7L, Dimension.MAX_ENVS, 9L), "a trial");
 
     @Test
-    void settingWhatHoldsChangesNothing() {
+    void anIdenticalQuotaIsUnchangedAndANegativeOneIsRefused() {
         assertThat(QuotaDecider.decide(Optional.of(SMALL), SMALL)).isEqualTo(Decision.unchanged());
         assertThat(QuotaDecider.decide(Optional.empty(), SMALL)).isEqualTo(Decision.accept(SMALL));
         assertThat(QuotaDecider.decide(

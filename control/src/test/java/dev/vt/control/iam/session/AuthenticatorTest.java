@@ -92,7 +92,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void ofSignInsWithOneCodeAtOnceOneGetsThrough() throws InterruptedException, ExecutionException {
+    void onlyOneConcurrentSignInWithACodeSucceeds() throws InterruptedException, ExecutionException {
         TestAuthenticator phone = TestAuthenticator.confirmed(server, People.user(server, EMAIL));
         String code = phone.nextCode();
         List<Integer> statuses = new ArrayList<>();

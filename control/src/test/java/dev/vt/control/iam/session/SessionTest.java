@@ -155,7 +155,7 @@ class SessionTest {
 
     /** Without the limit, ending all sessions could miss some. */
     @Test
-    void ofTooManySessionsTheOldestEnds() {
+    void theSessionLimitRevokesTheOldestSession() {
         String email = address();
         People.Person first = People.user(server, email);
         People.Person second = People.signIn(server, first.userId(), email);

@@ -137,7 +137,7 @@ class TokenHandlersTest {
     }
 
     @Test
-    void anExpiredTokenSaysSo() throws InterruptedException {
+    void anExpiredTokenIsReportedAsExpired() throws InterruptedException {
         Instant soon = Instant.now().plusMillis(700);
         TestClient brief = with(operator.post(TOKENS, body("apps:read").put("expires_at", soon.toString())));
         assertThat(brief.get("/v1/auth/whoami").status()).isEqualTo(200);

@@ -22,7 +22,7 @@ class UserDeciderTest {
     }
 
     @Test
-    void oneOperatorWhoCanSignInRemains() {
+    void theLastActiveOperatorCannotBeDisabledOrDemoted() {
         assertThat(refusal(ACTIVE, new UserCommand.Disable("left"), false)).isEqualTo(ErrorCode.LAST_OPERATOR);
         assertThat(refusal(ACTIVE, new UserCommand.SetOperator(false), false)).isEqualTo(ErrorCode.LAST_OPERATOR);
         assertThat(refusal(ACTIVE, new UserCommand.Disable("left"), true)).isNull();
@@ -30,7 +30,7 @@ class UserDeciderTest {
     }
 
     @Test
-    void askingForWhatHoldsChangesNothing() {
+    void noOpCommandsAreUnchanged() {
         assertThat(UserDecider.decide(ACTIVE, new UserCommand.SetOperator(true), false))
                 .isEqualTo(Decision.unchanged());
         assertThat(UserDecider.decide(ACTIVE, new UserCommand.Enable(), false)).isEqualTo(Decision.unchanged());
@@ -42,7 +42,7 @@ class UserDeciderTest {
 
     /** Recovery works from any state, and also for the only operator. */
     @Test
-    void whoIsRecoveredIsAnOperatorWhoCanSignIn() {
+    void recoveryEnablesTheUserAndGrantsOperator() {
         UserState.Profile plain = new UserState.Profile("a@example.com", "", false);
         UserCommand recover = new UserCommand.Recover("cred_1");
         UserEvent recovered = new UserEvent.CredentialChanged("recovery", "cred_1");

@@ -89,7 +89,7 @@ class UploadedCertificateTest {
     }
 
     @Test
-    void whatClientsWouldRejectIsRefusedWithItsCause() {
+    void anUnusableCertificateIsRefusedWithItsCause() {
         TestCertificate nameless = MIDDLE.issue();
         refused(nameless.pem(), nameless.keyPem(), "no DNS name");
         refused(LEAF.pem(), MIDDLE.keyPem(), "does not belong");

@@ -40,7 +40,7 @@ class EgressTest {
     }
 
     @Test
-    void theClusterNarrowsAndNobodyWidens() {
+    void effectiveEgressIsTheIntersectionOfClusterAndEnvironment() {
         Egress none = new Egress(Mode.NONE, List.of(), false);
 
         assertThat(Egress.INTERNET.within(Egress.INTERNET)).isEqualTo(Egress.INTERNET);
@@ -54,7 +54,7 @@ class EgressTest {
     }
 
     @Test
-    void anEnvironmentSaysWhereItGoesAndSeesWhatHolds() {
+    void anEnvironmentShowsItsConfiguredAndEffectiveEgress() {
         Shop shop = Shop.on(server);
         assertThat(shop.client().get(shop.env() + "/egress").json().path("mode").asText())
                 .isEqualTo("internet");
@@ -122,7 +122,7 @@ class EgressTest {
     }
 
     @Test
-    void whatIsNoDestinationIsRefused() {
+    void anInvalidDestinationOrModeIsRefused() {
         Shop shop = Shop.on(server);
         ObjectNode body = Json.object().put("mode", "list");
         body.putArray("rules").addObject().put("cidr", "example.org").put("port", 443);

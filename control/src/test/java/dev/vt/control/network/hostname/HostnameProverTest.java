@@ -123,7 +123,7 @@ class HostnameProverTest {
     }
 
     @Test
-    void aNameThatNobodyProvesIsGivenUpAfterAWeek() {
+    void anUnverifiedRouteIsDeletedAfterAWeek() {
         TestReply route = shop.route(NAME);
         server.advance(HostnameProver.PROOF_TIMEOUT.minusHours(1));
         assertThat(route(route).has("verification")).isTrue();

@@ -39,7 +39,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void aNodeThatIsNotInTheMeshIsNobodysPeerAndHasNone() {
+    void aNodeOutsideTheMeshHasNoPeersAndIsNoPeer() {
         assertThat(plan(facts(List.of(node(1, true), node(2, false), node(3, true))))
                         .peers())
                 .extracting(NodeNetwork.Peer::nodeId)
@@ -56,7 +56,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void behindATranslatorItKeepsItsWayOpen() {
+    void aNodeBehindNatSendsKeepalives() {
         Host nat = new Host(
                 "node_1", "fd00:1:2::1", "fd00:1:2:0:101::/80", true, key(KEYS.getFirst()), List.of("192.0.2.1"), true);
 
@@ -98,7 +98,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void fiftyNodesAreNoPrefixTwice() {
+    void fiftyNodesHaveNoOverlappingPrefixes() {
         List<Host> nodes = IntStream.rangeClosed(1, 50)
                 .mapToObj(n -> new Host(
                         "node_" + n,
@@ -117,7 +117,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void whatTwoCutOffNodesSendGoesByTheOneThatReachesBoth() {
+    void trafficBetweenPartitionedNodesUsesTheRelay() {
         NetworkFacts facts = new NetworkFacts(
                 "fd00:1:2::/48",
                 List.of(node(1, true), node(2, true), node(3, true)),

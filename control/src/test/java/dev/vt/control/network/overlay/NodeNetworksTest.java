@@ -29,7 +29,7 @@ class NodeNetworksTest {
     private static final AtomicInteger NAMES = new AtomicInteger();
 
     @Test
-    void aJoiningNodeBecomesEverybodysPeerAndARevokedOneNobodys() {
+    void aJoinedNodeBecomesAPeerAndARevokedOneIsRemoved() {
         try (TestNode one = node(1)) {
             await("a plan", () -> network(one).isPresent());
             assertThat(network(one).orElseThrow().peers()).isEmpty();

@@ -71,7 +71,7 @@ class RelayDecisionsTest {
     }
 
     @Test
-    void aNodeThatOnlyOneSaysIsDownOrThatNobodyElseReachesIsNotRelayed() {
+    void aOneSidedFailureOrAnIsolatedNodeGetsNoRelay() {
         String[] oneSided = {"a>b down", "b>a up", "a>c up", "b>c up", "c>a up", "c>b up"};
         String[] gone = {"a>b down", "b>a down", "a>c up", "c>a up", "c>b down", "b>c down"};
         for (String[] cells : List.of(oneSided, gone)) {
@@ -83,7 +83,7 @@ class RelayDecisionsTest {
     }
 
     @Test
-    void whoIsCutOffFromAnotherWithoutAWayAroundIsACondition() {
+    void aPartitionWithoutARelayIsACondition() {
         String[] alone = {"a>b down", "b>a down", "a>c up", "c>a up", "c>b down", "b>c down"};
         assertThat(NetworkConditions.of(links(START, alone), List.of(), 3, 0.8))
                 .extracting(NetworkConditions.Condition::code)

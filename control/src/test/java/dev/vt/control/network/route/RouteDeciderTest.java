@@ -91,7 +91,7 @@ class RouteDeciderTest {
     }
 
     @Test
-    void rulesR3ToR5RefuseBeforeAnythingIsClaimed() {
+    void undeclaredTargetsUnacknowledgedProxyAndDeniedPortsAreRefused() {
         Target web = TLS.target();
         assertThat(refused(RouteDecider.decide(
                         ABSENT, new Create(with(new Target("web", 1), "off", false, "off")), FACTS)))

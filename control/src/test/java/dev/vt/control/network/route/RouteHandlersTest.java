@@ -90,7 +90,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void aTakenHostnameIsSaidEvenWhereNothingIsDeployed() {
+    void aTakenHostnameIsReportedEvenWithoutADeploy() {
         TestReply reply = shop.client().post(shop.another("bare").env() + "/routes", tls("shop.example.com"));
 
         assertThat(reply.code()).isEqualTo("hostname_taken");
@@ -115,7 +115,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void whatTheTargetDoesNotDeclareIsRefused() {
+    void anUndeclaredPortOrProcessIsRefused() {
         ObjectNode number = tls("a.example.com");
         number.withObject("/target").put("port", 1);
         ObjectNode name = tls("a.example.com");

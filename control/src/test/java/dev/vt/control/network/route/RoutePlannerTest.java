@@ -75,7 +75,7 @@ class RoutePlannerTest {
     }
 
     @Test
-    void whatAManifestDoesNotSayStays() {
+    void settingsOutsideTheManifestSurviveAnUpdate() {
         RouteDefinition tuned = new RouteDefinition(
                 "tls_passthrough",
                 "a.example.com",

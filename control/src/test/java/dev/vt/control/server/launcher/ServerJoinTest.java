@@ -28,7 +28,7 @@ class ServerJoinTest extends RaftServers {
             List.of("raft.json", "server-id", "server.key", "server-ca.pem", "server.pem");
 
     @Test
-    void aJoinThatWasBrokenOffAtAnyPointGoesOn() throws Exception {
+    void aJoinResumesAfterAnInterruptionAtAnyStep() throws Exception {
         Path home = directory.resolve("b");
         Server first = founded("a");
         ServerConfig.Join join = invited("b", first, first.dataDir.resolve("master.key"));

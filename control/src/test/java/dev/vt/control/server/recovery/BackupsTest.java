@@ -158,7 +158,7 @@ class BackupsTest {
     }
 
     @Test
-    void whatIsDamagedCutOrNotOursDoesNotOpen() throws IOException {
+    void aDamagedTruncatedOrForeignBackupIsRefused() throws IOException {
         backUp();
         byte[] whole = Files.readAllBytes(file);
         for (int at : new int[] {0, 5, 60, whole.length / 2, whole.length - 1}) {

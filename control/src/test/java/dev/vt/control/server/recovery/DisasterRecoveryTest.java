@@ -182,7 +182,7 @@ class DisasterRecoveryTest {
 
     @Test
     @Tag("matrix")
-    void whatTheNodesGainedSinceTheBackupIsKeptUntilItIsAdoptedOrDeleted() throws Exception {
+    void resourcesNewerThanTheBackupAreRetainedUntilAdoptedOrDeleted() throws Exception {
         server.images().put(IMAGE, "db");
         TestNode first = activeNode("first");
         PlannedVm moved = runningVm(first, "moved");

@@ -30,7 +30,7 @@ class ProducedStreamTest {
     }
 
     @Test
-    void closingStopsAProducerThatWaitsForSpace() {
+    void closingStopsABlockedProducer() {
         CompletableFuture<Boolean> stopped = new CompletableFuture<>();
         ProducedStream.start("test", (out, abandoned) -> {
                     try {

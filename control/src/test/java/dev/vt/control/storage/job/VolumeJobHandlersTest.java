@@ -360,7 +360,7 @@ class VolumeJobHandlersTest {
     }
 
     @Test
-    void theDailyBackupFreesWhatWasPrunedAndNobodyReads() {
+    void theDailyBackupFreesPrunedBackupsThatNoRestoreReads() {
         store();
         String unread = backedUp();
         String read = backedUp();

@@ -218,7 +218,7 @@ class MoveHandlersTest {
     }
 
     @Test
-    void itIsCancelledUntilTheNewVolumeIsInPlace() {
+    void aMoveCanBeCancelledBeforeTheSwitch() {
         String old = volume().path("id").asText();
         String move = move(old).id();
         backUp(from);

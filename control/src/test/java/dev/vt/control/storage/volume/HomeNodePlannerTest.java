@@ -93,7 +93,7 @@ class HomeNodePlannerTest {
     }
 
     @Test
-    void whatIsPlacedInABatchCountsForTheNext() {
+    void earlierPlacementsInABatchReduceFreeSpace() {
         Candidate a = node("node_a", pool(0, null));
         Candidate later = a.with(pool(0, null), 60 * GIB);
         assertThat(home(choose(Wanted.anywhere(50 * GIB), later, node("node_b", pool(40, null)))))

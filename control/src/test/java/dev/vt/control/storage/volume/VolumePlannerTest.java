@@ -92,7 +92,7 @@ class VolumePlannerTest {
     }
 
     @Test
-    void whatTheManifestNoLongerNamesIsDetachedAndKept() {
+    void aVolumeRemovedFromTheManifestIsDetachedAndRetained() {
         VolumePlanner.Result result = VolumePlanner.plan(manifest(WITHOUT), attached(20), WHOLE);
         assertThat(lines(result)).containsExactly("delete attachment data -> db:/var/lib/shop: !");
         assertThat(result.actions()).singleElement().isInstanceOf(VolumeAction.Detach.class);

@@ -74,7 +74,7 @@ class RpcContractTest {
     }
 
     @Test
-    void whatReadsSaysSo() {
+    void onlyReadMethodsDeclareNoSideEffects() {
         for (RpcMethod method : methods()) {
             boolean reads = proto(method).getOptions().getIdempotencyLevel() == IdempotencyLevel.NO_SIDE_EFFECTS;
             assertThat(reads).as(method.name()).isEqualTo(method.endpoint().method() == HttpMethod.GET);

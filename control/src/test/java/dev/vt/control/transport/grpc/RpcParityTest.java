@@ -297,7 +297,7 @@ class RpcParityTest {
     }
 
     @Test
-    void whatHttpAsksForInHeadersIsAskedForInMetadata() {
+    void requiredHttpHeadersAreRequiredAsMetadata() {
         Message disable = sample("NodeService/Disable").request();
         Message set = sample("ConfigService/Set").request();
 
@@ -335,7 +335,7 @@ class RpcParityTest {
     }
 
     @Test
-    void whatIsUnknownOrEmptyIsNotFoundEverywhere() {
+    void unknownOrEmptyIdsAreNotFoundInBothProtocols() {
         String nothing = "0".repeat(26);
         RpcSamples unknown = RpcSamples.of(
                 "srv_" + nothing, "node_" + nothing, "etk_" + nothing, "cbak_" + nothing, "vm_" + nothing);

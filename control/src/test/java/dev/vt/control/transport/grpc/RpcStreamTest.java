@@ -75,7 +75,7 @@ class RpcStreamTest {
     }
 
     @Test
-    void everyEventComesOnceAndInOrderAndTheCursorGoesOn() {
+    void eventsArriveOnceInOrderAndResumeFromACursor() {
         String token = server.bootstrapped().token();
         TestStream<WatchRequest, WatchResponse> live =
                 watch(token, WatchRequest.newBuilder().setType("project.").build());
@@ -118,7 +118,7 @@ class RpcStreamTest {
     }
 
     @Test
-    void aStreamEndsWithItsTokenAndSaysSo() {
+    void aStreamEndsWithTokenRevoked() {
         var body = Json.object().put("name", "watcher").put("resource", (String) null);
         body.putArray("scopes").add("cluster:read");
         TestReply made = server.operator().post("/v1/auth/tokens", body);
@@ -137,7 +137,7 @@ class RpcStreamTest {
     }
 
     @Test
-    void aCallWhoseTimeIsUpEndsSo() {
+    void aStreamEndsAtItsDeadline() {
         var stub = ClusterServiceGrpc.newBlockingStub(
                         rpc().token(server.bootstrapped().token()).channel())
                 .withDeadlineAfter(500, TimeUnit.MILLISECONDS);

@@ -209,7 +209,7 @@ class SlowReaderTest {
     }
 
     @Test
-    void whoDoesNotReadIsCutOff() throws InterruptedException, ExecutionException, TimeoutException {
+    void aStalledReaderIsDisconnected() throws InterruptedException, ExecutionException, TimeoutException {
         Reader reader = watch();
 
         assertThat(released.await(20, TimeUnit.SECONDS)).isTrue();
@@ -222,7 +222,7 @@ class SlowReaderTest {
     }
 
     @Test
-    void whoLeavesFreesTheStream() throws InterruptedException {
+    void aDisconnectReleasesTheStream() throws InterruptedException {
         watch().leave();
 
         assertThat(released.await(20, TimeUnit.SECONDS)).isTrue();

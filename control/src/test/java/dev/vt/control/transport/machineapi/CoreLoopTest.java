@@ -134,7 +134,7 @@ class CoreLoopTest {
     }
 
     @Test
-    void aRestartedAgentAndARestartedServerGoOnWhereTheyWere() {
+    void agentAndServerRestartsPreserveState() {
         awaitDeployed(shop.deployed("one", manifest));
         List<String> running = node.running();
 
@@ -230,7 +230,7 @@ class CoreLoopTest {
     }
 
     @Test
-    void secretsGoToTheNodeThatHoldsTheInstanceAndToNoOtherSe4() {
+    void secretsGoToTheNodeThatHoldsTheInstanceAndToNoOther() {
         ObjectNode secrets = Json.object();
         secrets.putObject("set")
                 .putObject("API_KEY")

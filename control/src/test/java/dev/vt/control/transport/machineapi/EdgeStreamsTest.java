@@ -107,7 +107,7 @@ class EdgeStreamsTest {
     }
 
     @Test
-    void c1AnEdgeThatTakesChangesGetsTheWholeTableOnce() {
+    void anIncrementalEdgeGetsOneFullTableAndThenChanges() {
         try (TestMember edge = edge()) {
             TestStream<FromEdge, ToEdge> stream = edge.follow(true);
             EdgeTable table = table(stream);
@@ -157,7 +157,7 @@ class EdgeStreamsTest {
     }
 
     @Test
-    void theRevisionInForceIsShown() {
+    void theAppliedRevisionIsShown() {
         try (TestMember edge = edge()) {
             TestStream<FromEdge, ToEdge> stream = edge.follow();
             long revision = table(stream).revision();
@@ -218,7 +218,7 @@ class EdgeStreamsTest {
     }
 
     @Test
-    void aRevokedEdgeLosesItsStreamSc8() {
+    void aRevokedEdgeLosesItsStream() {
         try (TestMember edge = edge()) {
             TestStream<FromEdge, ToEdge> stream = edge.follow();
             table(stream);

@@ -72,7 +72,7 @@ class NodeStreamsTest {
     }
 
     @Test
-    void whatTheHeartbeatSaysIsShownWithItsTime() {
+    void heartbeatContentsAreShownWithTheirTime() {
         try (TestMember node = node()) {
             TestStream<FromNode, ToNode> link = node.hello();
             plan(link);
@@ -147,7 +147,7 @@ class NodeStreamsTest {
     }
 
     @Test
-    void ofTwoMachinesWithOneCertificateTheNewerIsRefusedSc9() {
+    void aSecondMachineWithTheSameCertificateIsRefused() {
         try (TestMember node = node()) {
             TestStream<FromNode, ToNode> first = node.hello("boot-1");
             plan(first);
@@ -160,7 +160,7 @@ class NodeStreamsTest {
     }
 
     @Test
-    void aRevokedNodeLosesItsStreamAndStaysOutSc8() {
+    void aRevokedNodeLosesItsStreamAndStaysOut() {
         try (TestMember node = node()) {
             TestStream<FromNode, ToNode> link = node.hello();
             plan(link);
@@ -177,7 +177,7 @@ class NodeStreamsTest {
     }
 
     @Test
-    void aCertificateOfTheOtherKindIsRefusedSc10() {
+    void aCertificateOfTheOtherKindIsRefused() {
         try (TestMember node = node();
                 TestMember edge = TestMember.enrolled(server, "edge", "edge-" + NAMES.incrementAndGet())) {
             assertThat(node.follow().end().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
@@ -186,7 +186,7 @@ class NodeStreamsTest {
     }
 
     @Test
-    void secretsOfAnInstanceThatIsNotThereAreRefusedSe4() {
+    void secretsOfAnUnknownInstanceAreRefused() {
         try (TestMember node = node()) {
             StatusRuntimeException refused = catchThrowableOfType(
                     StatusRuntimeException.class,

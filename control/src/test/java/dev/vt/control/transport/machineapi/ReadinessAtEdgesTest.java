@@ -24,7 +24,7 @@ class ReadinessAtEdgesTest {
 
     /** Takes the best of several runs: a busy machine delays some, but periodic polling would delay all. */
     @Test
-    void whatIsNotReadyLeavesTheTablesOfEdgesWithinTwoSeconds() {
+    void anUnreadyInstanceLeavesEdgeTablesWithinTwoSeconds() {
         Shop shop = Shop.on(server);
         try (TestNode node = TestNode.on(server, "worker-1");
                 TestMember edge = TestMember.enrolled(server, "edge", "edge-1")) {

@@ -15,27 +15,27 @@ class SentPlansTest {
     }
 
     @Test
-    void whatTheNodeHasTakenIsNotSentAgain() {
+    void anAcceptedPlanIsNotSentAgain() {
         assertThat(sent.offer("a", 6, 6)).isTrue();
         assertThat(sent.offer("a", 7, 8)).isFalse();
         assertThat(sent.offer("b", 8, 8)).isTrue();
     }
 
     @Test
-    void aSecondPlanOfOneCursorComesAgain() {
+    void aSecondPlanWithTheSameCursorIsResent() {
         sent.offer("a", 6, 6);
         sent.offer("b", 6, 6);
         assertComesOnceMore("b", 7);
     }
 
     @Test
-    void aFirstPlanWithTheCursorOfTheHelloComesAgain() {
+    void aFirstPlanAtTheCursorOfTheHelloIsResent() {
         assertThat(sent.offer("a", 5, 5)).isTrue();
         assertComesOnceMore("a", 6);
     }
 
     @Test
-    void whatIsAheadOfItsCursorComesAgainForAnotherServerMayHaveUsedThat() {
+    void aPlanNewerThanItsCursorIsResent() {
         sent.offer("a", 6, 8);
         assertComesOnceMore("a", 8);
     }

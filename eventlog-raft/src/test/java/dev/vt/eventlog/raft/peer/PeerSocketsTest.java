@@ -38,7 +38,7 @@ class PeerSocketsTest {
     private volatile boolean removed;
 
     @Test
-    void whoWasRemovedCannotResumeItsSession() throws Exception {
+    void aRemovedServerCannotResumeItsTlsSession() throws Exception {
         PeerSockets sockets = PeerSockets.tls(keys(), new Trust());
         try (ServerSocket listening = sockets.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             assertThat(admitted(sockets, listening).get()).isEqualTo(1);

@@ -78,7 +78,7 @@ class RatisDeadlockBreakerTest {
     }
 
     @Test
-    void whoeverWaitsForAWatchThatWaitsForItGoesOn() throws Exception {
+    void aDeadlockWithTheWatchThreadIsBroken() throws Exception {
         RaftGroupId group = RaftGroupId.valueOf(UUID.randomUUID());
         try (RaftServer server = server(group)) {
             server.start();
