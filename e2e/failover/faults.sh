@@ -28,9 +28,7 @@ step_node_cut_off() {
   mark
   reconnect "$victim"
   expect_return "$victim"
-  # The node stops its replaced instance immediately, while its own edge may still have the old table and one request in progress there.
-  say "   $(since_mark 'map(select(.kind == "request")) | length') requests failed"
-  [ "$(since_mark "map(select(.kind == \"request\").name) | . == [] or . == [\"[fd99::$victim]:8080\"]")" = true ] || fail "other requests failed"
+  expect_failed_requests_within 0
 }
 
 # The node of db-1 is the only one that has not failed.

@@ -1,6 +1,7 @@
 package dev.vt.control.compute.placement;
 
 import dev.vt.api.node.NodePlan;
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
@@ -11,6 +12,7 @@ import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.name.Zone;
 import dev.vt.scheduler.view.DesiredState;
+import dev.vt.scheduler.view.Reasons;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -30,6 +32,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodePlans implements Sources.Assignments {
     private static final Logger log = LoggerFactory.getLogger(NodePlans.class);
+
+    /** Longer than an edge needs to reconnect after an outage: its backoff is at most 36 s, with jitter. */
+    private static final Duration RETURNING_EDGES_DELAY = Duration.ofSeconds(45);
 
     private final StateReader state;
     private final EffectiveProcess processes;
@@ -92,6 +97,7 @@ public final class NodePlans implements Sources.Assignments {
             @Nullable String taskId,
             long generation,
             DesiredState desired,
+            @Nullable String desiredReason,
             int drainGraceSeconds) {}
 
     /** A finished task has no command any more, and so no workload; a node needs none to stop an instance. */
@@ -99,13 +105,32 @@ public final class NodePlans implements Sources.Assignments {
         Optional<EffectiveProcess.Found> found = row.taskId == null
                 ? Optional.of(row.found)
                 : taskCommands.apply(row.taskId).map(argv -> TaskWorkloads.of(row.found, argv));
+        WorkloadSpec workload =
+                found.map(process -> WorkloadSpecs.of(row.instance, process)).orElse(null);
+        String id = row.instance.instanceId();
+        if (workload != null && mayServeReturningEdges(row, workload)) {
+            return new NodePlan.Assignment(
+                    id, row.generation, NodePlan.DesiredState.DRAINING, 0, workload, RETURNING_EDGES_DELAY.toMillis());
+        }
         return new NodePlan.Assignment(
-                row.instance.instanceId(),
+                id,
                 row.generation,
                 desired(row.desired),
                 row.drainGraceSeconds,
-                found.map(process -> WorkloadSpecs.of(row.instance, process)).orElse(null),
+                workload,
                 row.desired == DesiredState.DRAINING ? drainDelay.get().toMillis() : null);
+    }
+
+    /**
+     * Whether the instance was replaced while its node was cut off, so that an edge that was cut off with it still
+     * sends it requests. An instance with a volume stops immediately, because its writes would be lost.
+     */
+    private static boolean mayServeReturningEdges(Row row, WorkloadSpec workload) {
+        return row.desired == DesiredState.STOPPED
+                && Reasons.NODE_OFFLINE.equals(row.desiredReason)
+                && row.taskId == null
+                && workload.mounts().isEmpty()
+                && !workload.network().ports().isEmpty();
     }
 
     private Optional<Row> row(Handle handle, ResultSet row, Names names) throws SQLException {
@@ -146,6 +171,7 @@ public final class NodePlans implements Sources.Assignments {
                 row.getString("task_id"),
                 row.getLong("resource_version"),
                 DesiredState.of(row.getString("desired_state")),
+                row.getString("desired_reason"),
                 row.getInt("drain_grace_seconds")));
     }
 

@@ -416,8 +416,9 @@ class PlacementTest {
                         && process().path("ready").asInt() == 1);
         assertThat(lost.plan().values())
                 .singleElement()
-                .extracting(NodePlan.Assignment::desiredState)
-                .isEqualTo(NodePlan.DesiredState.STOPPED);
+                .extracting(NodePlan.Assignment::desiredState, NodePlan.Assignment::drainDelayMs)
+                .as("an edge that was cut off with the node gets time to reconnect")
+                .containsExactly(NodePlan.DesiredState.DRAINING, 45_000L);
         lost.become("active", "online");
         lost.obey();
         assertThat(lost.plan()).isEmpty();
