@@ -25,8 +25,8 @@ public final class ResticEngine implements BackupEngine {
     private static final String VOLUME_FILE = "volume.raw";
     private static final int BUFFER = 1 << 20;
     /**
-     * The timeout for commands that transfer no volume data. Without it, restic retries an unreachable or refusing
-     * store for 15 minutes.
+     * How long a command that transfers no volume data may wait for the store. Without a limit, restic retries an
+     * unreachable or refusing store for 15 minutes.
      */
     private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(2);
 
@@ -267,7 +267,7 @@ public final class ResticEngine implements BackupEngine {
             List<String> command = new ArrayList<>(List.of("forget", "--prune", "--max-unused", "20%"));
             command.addAll(ids);
             try (ResticProcess restic = session.start(command)) {
-                ResticSession.Result ended = restic.finishWithin(PRUNE_TIMEOUT);
+                ResticSession.Result ended = restic.finishWithin(PRUNE_TIMEOUT, PRUNE_TIMEOUT);
                 if (ended.status() != 0) {
                     throw session.failure("prune expired backups", ended);
                 }

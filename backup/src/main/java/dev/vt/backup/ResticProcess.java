@@ -66,30 +66,38 @@ final class ResticProcess implements AutoCloseable {
 
     /** Closes the input and waits for the process to exit, with no practical time limit. */
     ResticSession.Result finish() {
-        return finish(Duration.ofDays(7), () -> false);
+        return finish(Duration.ofDays(7), Duration.ofDays(7), () -> false);
     }
 
     /**
      * Like {@link #finish}, for commands that transfer no volume data. Fails early if the store rejects the
      * credentials, because retries cannot help.
+     *
+     * @param maxIdle the time that restic may wait for the store. Time in which it computes or waits for a CPU does not
+     *     count: restic has a low priority, so on a busy host its key derivation alone can take minutes.
      */
-    ResticSession.Result finishWithin(Duration limit) {
-        return finish(limit, () -> ResticErrors.isRetryingRejectedRequest(errors.soFar()));
+    ResticSession.Result finishWithin(Duration maxIdle, Duration maxTotal) {
+        return finish(maxIdle, maxTotal, () -> ResticErrors.isRetryingRejectedRequest(errors.soFar()));
     }
 
-    private ResticSession.Result finish(Duration limit, BooleanSupplier shouldAbort) {
+    private ResticSession.Result finish(Duration maxIdle, Duration maxTotal, BooleanSupplier shouldAbort) {
         output();
         closeInput();
         long begin = System.nanoTime();
+        Duration idle = Duration.ZERO;
         while (!awaitEnd(POLL_INTERVAL)) {
-            Duration waited = Duration.ofNanos(System.nanoTime() - begin);
-            if (shouldAbort.getAsBoolean() || waited.compareTo(limit) >= 0) {
+            Duration elapsed = Duration.ofNanos(System.nanoTime() - begin);
+            if (!ThreadStates.isRunnable(process.pid())) {
+                idle = idle.plus(POLL_INTERVAL);
+            }
+            boolean storeFails = shouldAbort.getAsBoolean() || idle.compareTo(maxIdle) >= 0;
+            if (storeFails || elapsed.compareTo(maxTotal) >= 0) {
                 process.destroyForcibly();
                 // The retry messages give the cause. No message means that the store does not respond.
                 Problem problem = ResticErrors.problem(errors.text());
                 throw new BackupException(
-                        problem == Problem.ENGINE_FAILED ? Problem.STORE_UNREACHABLE : problem,
-                        "restic did not finish in " + waited.toSeconds() + " s: " + errors.text());
+                        storeFails && problem == Problem.ENGINE_FAILED ? Problem.STORE_UNREACHABLE : problem,
+                        "restic did not finish in " + elapsed.toSeconds() + " s: " + errors.text());
             }
         }
         return new ResticSession.Result(process.exitValue(), output().text(), errors.text());

@@ -36,6 +36,7 @@ final class ResticSession implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ResticSession.class);
     private static final S3Client.Timing PROBE_TIMING =
             new S3Client.Timing(Duration.ofSeconds(10), List.of(Duration.ofMillis(250)));
+    private static final Duration MAX_COMMAND_TIME = Duration.ofMinutes(20);
 
     private final String binary;
     private final Duration commandTimeout;
@@ -186,7 +187,7 @@ final class ResticSession implements AutoCloseable {
     /** Runs a short command that transfers no volume data. */
     Result run(List<String> arguments) {
         try (ResticProcess restic = start(arguments)) {
-            return restic.finishWithin(commandTimeout);
+            return restic.finishWithin(commandTimeout, MAX_COMMAND_TIME);
         }
     }
 
