@@ -3,7 +3,9 @@ package dev.vt.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.agent.state.FaultyDisk.Fault;
+import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.Cases;
+import dev.vt.agent.testing.FakeServer;
 import dev.vt.agent.testing.MortalNode;
 import dev.vt.agent.testing.TransferRelay;
 import dev.vt.agent.testing.Workloads;
@@ -12,6 +14,7 @@ import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.PlannedVm.DesiredState;
 import dev.vt.api.node.PlannedVm.Operation;
 import dev.vt.api.proto.JobStatus;
+import dev.vt.api.proto.OpenExec;
 import dev.vt.api.proto.OpenTransfer;
 import dev.vt.api.proto.ToNode;
 import java.io.IOException;
@@ -179,6 +182,30 @@ class LiveMoveTest {
                 move.run();
             }
         });
+    }
+
+    @Test
+    void aCommandWaitsUntilTheArrivedVmResumes() throws IOException {
+        try (Move move = new Move(directory, false)) {
+            move.begin();
+            move.sendPlans();
+            Await.until("the VM has arrived", () -> {
+                Move.ask(move.from);
+                Move.ask(move.to);
+                return move.decide();
+            });
+            OpenExec.Builder echo =
+                    OpenExec.newBuilder().setExecId("exec_1").setInstanceId(VM).addAllArgv(List.of("echo", "hello"));
+            move.to.server.send(ToNode.newBuilder().setOpenExec(echo).build());
+            Await.until("the node has called back", () -> move.to.server.execs.containsKey("exec_1"));
+            assertThat(move.to.isRunning(VM)).isFalse();
+
+            move.run();
+
+            FakeServer.ExecCall call = move.to.server.execs.get("exec_1");
+            Await.until("the command has ended", () -> call.ended);
+            assertThat(call.text(0x02)).isEqualTo("hello\n");
+        }
     }
 
     @Test

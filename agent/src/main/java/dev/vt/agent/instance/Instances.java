@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,8 @@ import org.slf4j.LoggerFactory;
 /** The instances on this node, each with its own actor. The plan's thread sets desired state; any thread may read. */
 public final class Instances {
     private static final Logger log = LoggerFactory.getLogger(Instances.class);
+    private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(45);
+    private static final Duration RESUME_POLL_INTERVAL = Duration.ofMillis(20);
 
     private final NodeServices node;
     private final Supervisor supervisor;
@@ -250,6 +253,29 @@ public final class Instances {
         return Optional.ofNullable(actors.get(instanceId))
                 .filter(running -> running.actor().record().phase().isRunning())
                 .flatMap(running -> running.actor().channel());
+    }
+
+    /**
+     * Like {@link #execChannel}, but waits for a VM that is about to resume. The servers report a migration as done
+     * before the destination has received the plan that lets the VM resume.
+     */
+    public Optional<GuestChannel> awaitExecChannel(String instanceId) {
+        long deadline = System.nanoTime() + RESUME_TIMEOUT.toNanos();
+        while (isResuming(instanceId) && System.nanoTime() - deadline < 0) {
+            LockSupport.parkNanos(RESUME_POLL_INTERVAL.toNanos());
+        }
+        return execChannel(instanceId);
+    }
+
+    private boolean isResuming(String instanceId) {
+        Running running = actors.get(instanceId);
+        if (running == null) {
+            return false;
+        }
+        InstanceRecord known = running.actor().record();
+        boolean unreachable = known.phase().isPaused()
+                || (known.phase().isRunning() && running.actor().channel().isEmpty());
+        return unreachable && known.wantsToRun() && !known.wantsToPause();
     }
 
     /** See {@link GuestAccess#isBusy}. */

@@ -255,7 +255,7 @@ final class DiskOperations {
                     pausedMs[0] = release(peer) + (System.nanoTime() - begin) / 1_000_000;
                     return Duration.ofMillis(pausedMs[0]);
                 });
-        return JobResult.moved("the VM arrived after a pause of " + pausedMs[0] + " ms", pool.size(vm.vmId()));
+        return JobResult.moved("the VM arrived " + pausedMs[0] + " ms after it was paused", pool.size(vm.vmId()));
     }
 
     private static long release(Transfers.Connection peer) throws InterruptedException {

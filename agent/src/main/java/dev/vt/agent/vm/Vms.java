@@ -147,9 +147,9 @@ public final class Vms {
         return runs.views();
     }
 
-    /** Returns the channel of a running VM, for exec sessions. */
+    /** Returns the channel of a running VM, for exec sessions. Waits briefly for one that is about to resume. */
     public Optional<GuestChannel> execChannel(String vmId) {
-        return runs.execChannel(vmId);
+        return runs.awaitExecChannel(vmId);
     }
 
     /** Stops the actors and waits for them. The VMs keep running. */
