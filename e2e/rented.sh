@@ -28,8 +28,8 @@ source e2e/rented/cluster.sh
 source e2e/rented/app.sh
 source e2e/rented/vm.sh
 
-all_steps=(lab first store join deploy outbound private_range snapshot vm clock migrate console_with_kvm backup leave_kvm containers restore
-  console_without_kvm)
+all_steps=(lab first store join deploy serve outbound private_range snapshot vm clock migrate console_with_kvm backup leave_kvm containers
+  restore console_without_kvm)
 
 finish() {
   local status=$? n

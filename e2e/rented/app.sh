@@ -57,6 +57,9 @@ step_deploy() {
   operator "cd notes && vt launch --name notes --image $image --yes"
   cp e2e/rented/app/vt.toml "$directory/"
   operator "cd notes && vt deploy --image $image --yes --wait --wait-timeout 30m"
+}
+
+step_serve() {
   await_app
   expect_driver qemu
   add_note 'written in a VM'

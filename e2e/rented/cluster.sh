@@ -54,6 +54,8 @@ join() {
 
 step_join() {
   local n command pid joins=()
+  # An emulated host that boots a guest can miss heartbeats for a minute.
+  operator 'vt config set detection.suspect_after_seconds=180 detection.offline_after_seconds=600 --yes'
   for n in "${kvm_hosts[@]}"; do
     operator 'vt tokens create'
     command=$(printed next)
