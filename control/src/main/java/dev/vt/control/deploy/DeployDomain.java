@@ -47,6 +47,7 @@ public final class DeployDomain {
                         apps.secrets,
                         storage.volumes,
                         compute.placement.feasibility(),
+                        compute.placement.statuses(),
                         compute.tasks,
                         apps.images,
                         apps.registryContent,

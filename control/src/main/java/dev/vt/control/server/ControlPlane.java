@@ -17,6 +17,7 @@ import dev.vt.control.crypto.masterkey.MasterKeyCheck;
 import dev.vt.control.crypto.masterkey.Rewrapping;
 import dev.vt.control.framework.http.Dispatcher;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ReconcilerRunner;
@@ -53,6 +54,7 @@ public final class ControlPlane implements AutoCloseable {
 
     private final ServerOptions options;
     private final Domains domains;
+    private volatile @Nullable ApiCertificate publicCertificate;
     private final ClusterDomain cluster;
     private final ServerGroup group;
     private final CredentialChanges credentialChanges =
@@ -65,6 +67,12 @@ public final class ControlPlane implements AutoCloseable {
     private ControlPlane(ServerOptions options) {
         this.options = options;
         this.domains = new Domains(options, new Domains.RunningServer() {
+            @Override
+            public List<ActiveProblem> apiCertificateProblems() {
+                ApiCertificate certificate = publicCertificate;
+                return certificate == null ? List.of() : certificate.problems();
+            }
+
             @Override
             public Dispatcher dispatcher() {
                 return listeners.dispatcher();
@@ -145,7 +153,9 @@ public final class ControlPlane implements AutoCloseable {
                 cluster.serverId, tls.certificate(), cluster.store, cluster.context.system()));
         cluster.metrics.beforeScrape(new ServerGauges(cluster, tls, this::readiness));
         if (apiCertificate != null) {
-            running.push(ApiCertificate.start(apiCertificate, options.dataDir(), cluster, tls));
+            ApiCertificate started = ApiCertificate.start(apiCertificate, options.dataDir(), cluster, tls);
+            running.push(started);
+            publicCertificate = started;
         }
         listeners.serveHttp(tls, credentialChanges);
         followAuthorities(tls);

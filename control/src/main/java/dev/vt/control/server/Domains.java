@@ -15,14 +15,18 @@ import dev.vt.control.deploy.DeployDomain;
 import dev.vt.control.deploy.imageretention.ImageRetention;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.fleet.node.NodeOutage;
+import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Dispatcher;
 import dev.vt.control.framework.openapi.OpenApiDocument;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.iam.IamDomain;
 import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.server.browsercli.BrowserCliFeature;
+import dev.vt.control.server.overview.OverviewFeature;
 import dev.vt.control.sites.SitesDomain;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.storage.job.BackupStores;
@@ -50,6 +54,11 @@ final class Domains {
 
         /** Returns each readiness check by name, with {@code ok} or the problem. */
         Map<String, String> readiness();
+
+        /** Returns the problems of the certificate for the API's public name, if the server has one. */
+        default List<ActiveProblem> apiCertificateProblems() {
+            return List.of();
+        }
     }
 
     final ClusterDomain cluster;
@@ -185,6 +194,13 @@ final class Domains {
         all.addAll(sites.features());
         all.addAll(pausedDuringRecovery(List.of(compute.placement)));
         all.add(browserCli);
+        all.add(new OverviewFeature(
+                cluster.context.state(),
+                apps,
+                Stream.concat(
+                                controlPlaneProblems(running),
+                                all.stream().flatMap(feature -> feature.overview().stream()))
+                        .toList()));
         all.add(cluster.retention(
                 all.stream().flatMap(feature -> feature.histories().stream()).toList()));
         all.add(new ServiceFeature(
@@ -234,10 +250,41 @@ final class Domains {
         List<ClusterCondition> all = new ArrayList<>(cluster.store.read(NodeOutage::conditions));
         all.addAll(fleet.disks.conditions());
         all.addAll(compute.conditions());
-        all.addAll(storage.orphans.conditions());
         all.addAll(continuousBackup.conditions());
+        all.addAll(generalConditions());
+        return all;
+    }
+
+    /** Returns the conditions that no feature reports as problems itself. */
+    private List<ClusterCondition> generalConditions() {
+        List<ClusterCondition> all = new ArrayList<>(storage.orphans.conditions());
         all.addAll(ImageRetention.conditions(cluster));
         return all;
+    }
+
+    private Stream<OverviewSource> controlPlaneProblems(RunningServer running) {
+        Access read = Access.operator("cluster:read");
+        return Stream.of(
+                OverviewSource.problems(
+                        "cluster conditions",
+                        read,
+                        () -> generalConditions().stream()
+                                .map(ClusterProblems::of)
+                                .toList()),
+                OverviewSource.problems(
+                        "server readiness", read, () -> ClusterProblems.ofReadiness(running.readiness())),
+                OverviewSource.problems(
+                        "the CA",
+                        read,
+                        () -> ClusterProblems.ofCa(
+                                cluster.authorities
+                                        .get()
+                                        .issuer()
+                                        .certificate()
+                                        .getNotAfter()
+                                        .toInstant(),
+                                cluster.context.clock().instant())),
+                OverviewSource.problems("the API certificate", read, running::apiCertificateProblems));
     }
 
     private ProjectionSet projections() {

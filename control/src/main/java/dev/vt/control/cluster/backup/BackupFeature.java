@@ -3,6 +3,7 @@ package dev.vt.control.cluster.backup;
 import dev.vt.control.cluster.blob.StoredImages;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -23,6 +24,7 @@ import java.util.function.IntSupplier;
 public final class BackupFeature implements Feature {
     private final BackupHandlers handlers;
     private final BackupReconciler reconciler;
+    private final List<OverviewSource> overview;
 
     /**
      * @param log this server's database
@@ -46,6 +48,12 @@ public final class BackupFeature implements Feature {
         BackupDirectory files = new BackupDirectory(dataDir, log, images, keys, replay);
         this.handlers = new BackupHandlers(mutations, state, backups, files, reads, self);
         this.reconciler = new BackupReconciler(backups, files, system, keep, self, clock);
+        this.overview = new ClusterBackupOverview(backups).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

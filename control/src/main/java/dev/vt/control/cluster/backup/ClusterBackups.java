@@ -40,4 +40,11 @@ public final class ClusterBackups {
                         .map((row, context) -> ClusterBackup.of(row))
                         .list());
     }
+
+    Optional<ClusterBackup> newestEnded() {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM cluster_backups WHERE status <> 'requested' ORDER BY id DESC LIMIT 1")
+                .map((row, context) -> ClusterBackup.of(row))
+                .findOne());
+    }
 }

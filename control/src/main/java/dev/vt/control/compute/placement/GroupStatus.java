@@ -46,7 +46,7 @@ public record GroupStatus(
         return gap.map(Gap::reason).or(() -> unknown.stream().findFirst().map(NodeOutage::reasonCode));
     }
 
-    Optional<String> detail() {
+    public Optional<String> detail() {
         return gap.map(Gap::detail).or(() -> unknown.stream().findFirst().map(NodeOutage::describe));
     }
 

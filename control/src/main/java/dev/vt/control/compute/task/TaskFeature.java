@@ -9,6 +9,7 @@ import dev.vt.control.compute.placement.PlacementFeature;
 import dev.vt.control.compute.placement.ScheduledProcesses;
 import dev.vt.control.compute.placement.TaskCommands;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -40,6 +41,7 @@ public final class TaskFeature implements Feature {
 
     private final TaskHandlers handlers;
     private final List<Reconciler> reconcilers;
+    private final List<OverviewSource> overview;
 
     public TaskFeature(Wiring w) {
         TaskQueries queries = new TaskQueries(w.state());
@@ -58,6 +60,12 @@ public final class TaskFeature implements Feature {
                 new TaskReconciler(queries, w.tasks(), w.placement().tasks(), w.envs(), w.system()),
                 new ScheduleReconciler(scheduled, queries, w.tasks(), w.system(), w.clock()),
                 new TaskPruner(queries, w.tasks(), w.system()));
+        this.overview = new TaskOverview(queries).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

@@ -48,6 +48,15 @@ final class TaskQueries {
         return list("SELECT * FROM tasks WHERE " + UNFINISHED + " ORDER BY id", Map.of());
     }
 
+    /** Returns the last run with a result of each scheduled process, if it failed. */
+    List<Task> lastRunsThatFailed() {
+        return list("""
+                SELECT * FROM (SELECT DISTINCT ON (env_id, process_type) * FROM tasks
+                               WHERE kind = 'scheduled' AND status IN ('succeeded', 'failed')
+                               ORDER BY env_id, process_type, id DESC) AS newest
+                WHERE status = 'failed'""", Map.of());
+    }
+
     List<Task> unfinished(String envId) {
         return list("SELECT * FROM tasks WHERE env_id = :env AND " + UNFINISHED, Map.of("env", envId));
     }

@@ -4,6 +4,7 @@ import dev.vt.control.apps.release.ReleaseImage;
 import dev.vt.control.compute.placement.VmPlacements;
 import dev.vt.control.compute.vmdisk.DiskSpace;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.History;
 import dev.vt.control.framework.resource.Mutations;
@@ -29,6 +30,7 @@ public final class VmFeature implements Feature {
     private final VmScheduler scheduler;
     private final VmOperationDeadlines deadlines;
     private final VmMigrations migrations;
+    private final List<OverviewSource> overview;
 
     /** @param images resolves an image reference on behalf of an operator */
     public VmFeature(
@@ -51,6 +53,12 @@ public final class VmFeature implements Feature {
         this.migrations = new VmMigrations(operations, links);
         this.deadlines = new VmOperationDeadlines(operations, system, clock);
         this.scheduler = new VmScheduler(vms, placements, system);
+        this.overview = new VmOverview(state, vms, operations, clock).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

@@ -140,6 +140,23 @@ public final class VmOperations {
                 .list());
     }
 
+    List<View> running() {
+        return state.read(handle -> handle.createQuery("SELECT * FROM operations WHERE status = 'running' ORDER BY id")
+                .map((row, context) -> View.of(row))
+                .list());
+    }
+
+    /** Returns the newest operation of each VM and kind, if it failed after this time and was not cancelled. */
+    List<View> lastFailedSince(Instant time) {
+        return state.read(handle -> handle.createQuery("""
+                SELECT * FROM (SELECT DISTINCT ON (vm_id, kind) * FROM operations WHERE updated_at > :time
+                               ORDER BY vm_id, kind, last_event_id DESC) AS newest
+                WHERE status = 'failed' AND reason_code IS DISTINCT FROM 'cancelled'""")
+                .bind("time", time.atOffset(ZoneOffset.UTC))
+                .map((row, context) -> View.of(row))
+                .list());
+    }
+
     /** Returns the running migrations. */
     List<View> migrations() {
         return state.read(handle -> handle.createQuery(

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.PlannedPools;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
@@ -51,6 +53,19 @@ public final class Disks {
         return handle.createQuery("SELECT * FROM " + ROWS + " WHERE " + condition)
                 .bind("value", value)
                 .map((row, context) -> Disk.of(row))
+                .list();
+    }
+
+    /** Returns one problem for each disk whose data was lost with its node. */
+    public static List<ActiveProblem> problems(Handle handle) {
+        return handle.createQuery("SELECT * FROM disks WHERE lost AND deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> Disk.of(row))
+                .map(disk -> ActiveProblem.error(
+                        "disk_lost",
+                        Subject.inCluster(Subject.Kind.DISK, disk.id(), disk.name()),
+                        "the data of disk " + disk.name() + " was lost with its node",
+                        null,
+                        "vt disks describe " + disk.id()))
                 .list();
     }
 

@@ -8,8 +8,10 @@ import dev.vt.control.apps.release.Releases;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.apps.secret.Secrets;
 import dev.vt.control.compute.placement.DeployFeasibility;
+import dev.vt.control.compute.placement.GroupStatuses;
 import dev.vt.control.compute.task.Tasks;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -27,6 +29,7 @@ public final class DeployFeature implements Feature {
     private final AutoRollback autoRollback;
     private final ReleaseGate releaseGate;
     private final DeployTelemetry telemetry;
+    private final List<OverviewSource> overview;
 
     public DeployFeature(
             Mutations mutations,
@@ -40,6 +43,7 @@ public final class DeployFeature implements Feature {
             Secrets secrets,
             Volumes volumes,
             DeployFeasibility feasibility,
+            GroupStatuses processes,
             Tasks tasks,
             ImageLookup images,
             RegistryContent registry,
@@ -52,6 +56,12 @@ public final class DeployFeature implements Feature {
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
         this.autoRollback = new AutoRollback(deploys, envs, releases, rollbacks, system);
         this.releaseGate = new ReleaseGate(deploys, writer, envs, releases, tasks, system);
+        this.overview = new DeployOverview(deploys, processes).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

@@ -60,6 +60,13 @@ public final class Deploys {
                 .list());
     }
 
+    List<Deploy> newestOfEachEnv() {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM deploys WHERE id IN (SELECT max(id) FROM deploys GROUP BY env_id) ORDER BY id")
+                .map((row, context) -> Deploy.of(row))
+                .list());
+    }
+
     Optional<Deploy> newest(String envId) {
         return state.read(
                 handle -> handle.createQuery("SELECT * FROM deploys WHERE env_id = :env ORDER BY id DESC LIMIT 1")

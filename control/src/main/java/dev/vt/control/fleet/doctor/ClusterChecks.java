@@ -5,6 +5,7 @@ import dev.vt.control.fleet.diskspace.MachineDisk;
 import dev.vt.control.fleet.gossip.ClusterMembers;
 import dev.vt.control.fleet.node.NodeSignals;
 import dev.vt.control.fleet.node.NodeState.Health;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.gossip.MemberState;
 import dev.vt.kernel.DiskUsage;
 import java.time.Duration;
@@ -72,16 +73,18 @@ final class ClusterChecks {
         facts.servers().stream()
                 .filter(server -> !server.condition().isEmpty())
                 .forEach(server -> found.add(Check.fail(
-                        "voters",
-                        "server " + server.name() + " has the condition " + server.condition(),
-                        "vt cluster status")));
+                                "voters",
+                                "server " + server.name() + " has the condition " + server.condition(),
+                                "vt cluster status")
+                        .about(Subject.Kind.SERVER, server.name())));
         facts.servers().stream()
                 .filter(server -> server.state().equals("unreachable"))
                 .forEach(server -> found.add(new Check(
-                        "voters",
-                        server.voter() ? Check.Verdict.FAIL : Check.Verdict.WARN,
-                        "server " + server.name() + " is unreachable",
-                        "on that server: systemctl status vt-server")));
+                                "voters",
+                                server.voter() ? Check.Verdict.FAIL : Check.Verdict.WARN,
+                                "server " + server.name() + " is unreachable",
+                                "on that server: systemctl status vt-server")
+                        .about(Subject.Kind.SERVER, server.name())));
         long voters = facts.servers().stream().filter(Servers.Server::voter).count();
         if (voters < MIN_VOTERS) {
             found.add(Check.warn(
@@ -104,10 +107,11 @@ final class ClusterChecks {
         List<Check> found = facts.nodes().stream()
                 .filter(node -> node.health() != Health.ONLINE)
                 .map(node -> new Check(
-                        "nodes",
-                        node.health() == Health.OFFLINE ? Check.Verdict.FAIL : Check.Verdict.WARN,
-                        "node " + node.name() + " is " + node.health().wire(),
-                        "vt nodes describe " + node.name()))
+                                "nodes",
+                                node.health() == Health.OFFLINE ? Check.Verdict.FAIL : Check.Verdict.WARN,
+                                "node " + node.name() + " is " + node.health().wire(),
+                                "vt nodes describe " + node.name())
+                        .about(Subject.Kind.NODE, node.name()))
                 .toList();
         return orOk(found, "nodes", "all active nodes are online");
     }
@@ -115,9 +119,14 @@ final class ClusterChecks {
     private static List<Check> disks(Facts facts) {
         List<Check> found = facts.disks().stream()
                 .filter(disk -> disk.usage().level() != DiskUsage.Level.OK)
-                .map(disk -> disk.usage().level() == DiskUsage.Level.FULL
-                        ? Check.fail("disks", disk.problem(), disk.fix())
-                        : Check.warn("disks", disk.problem(), disk.fix()))
+                .map(disk -> new Check(
+                                "disks",
+                                disk.usage().level() == DiskUsage.Level.FULL ? Check.Verdict.FAIL : Check.Verdict.WARN,
+                                disk.problem(),
+                                disk.fix())
+                        .about(
+                                disk.kind() == ClusterMembers.Kind.SERVER ? Subject.Kind.SERVER : Subject.Kind.NODE,
+                                disk.name()))
                 .toList();
         return orOk(found, "disks", "no server or node reports a disk that is nearly full");
     }
@@ -142,24 +151,28 @@ final class ClusterChecks {
         for (NodeFacts node : heard(facts)) {
             if (!node.hasAddress()) {
                 found.add(Check.warn(
-                        "ports",
-                        "node " + node.name() + " was enrolled without an underlay IP address, so gossip and probes"
-                                + " cannot reach it and a failure of the node is detected slowly",
-                        "vt nodes set-address " + node.name() + " ADDRESS"));
+                                "ports",
+                                "node " + node.name()
+                                        + " was enrolled without an underlay IP address, so gossip and probes"
+                                        + " cannot reach it and a failure of the node is detected slowly",
+                                "vt nodes set-address " + node.name() + " ADDRESS")
+                        .about(Subject.Kind.NODE, node.name()));
                 continue;
             }
             List<Check> blocked = node.signals().conditions().stream()
                     .filter(condition -> condition.code() != NodeSignals.Code.CLOCK_OFFSET)
-                    .map(condition ->
-                            Check.warn("ports", "node " + node.name() + ": " + condition.detail(), condition.fix()))
+                    .map(condition -> Check.warn(
+                                    "ports", "node " + node.name() + ": " + condition.detail(), condition.fix())
+                            .about(Subject.Kind.NODE, node.name()))
                     .toList();
             found.addAll(blocked);
             if (blocked.isEmpty() && !node.signals().allWork()) {
                 found.add(Check.warn(
-                        "ports",
-                        "node " + node.name()
-                                + " does not answer gossip or probes yet; its agent may be starting, or too old",
-                        "vt nodes describe " + node.name()));
+                                "ports",
+                                "node " + node.name()
+                                        + " does not answer gossip or probes yet; its agent may be starting, or too old",
+                                "vt nodes describe " + node.name())
+                        .about(Subject.Kind.NODE, node.name()));
             }
         }
         return orOk(found, "ports", "gossip and probes reach all connected machines");
@@ -194,10 +207,11 @@ final class ClusterChecks {
             node.signals().conditions().stream()
                     .filter(condition -> condition.code() == NodeSignals.Code.CLOCK_OFFSET)
                     .forEach(condition -> found.add(new Check(
-                            "clocks",
-                            node.clockSkew() ? Check.Verdict.FAIL : Check.Verdict.WARN,
-                            "node " + node.name() + ": " + condition.detail(),
-                            condition.fix())));
+                                    "clocks",
+                                    node.clockSkew() ? Check.Verdict.FAIL : Check.Verdict.WARN,
+                                    "node " + node.name() + ": " + condition.detail(),
+                                    condition.fix())
+                            .about(Subject.Kind.NODE, node.name())));
         }
         return orOk(found, "clocks", "the clocks of all connected nodes agree with this server's");
     }

@@ -18,6 +18,7 @@ import dev.vt.control.framework.http.Signature;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import java.net.InetAddress;
 import java.util.List;
@@ -63,6 +64,16 @@ public final class DoctorFeature implements Feature {
     @Override
     public boolean generatesOpenApi() {
         return true;
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(OverviewSource.problems(
+                "servers, nodes and their disks",
+                Access.operator("cluster:read"),
+                () -> ClusterChecks.of(facts()).stream()
+                        .flatMap(check -> check.problem().stream())
+                        .toList()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.vt.control.fleet.edge;
 
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -14,10 +15,17 @@ import java.util.List;
 public final class EdgeFeature implements Feature {
     private final EdgeHandlers handlers;
     private final EdgeMonitor monitor;
+    private final List<OverviewSource> overview;
 
     public EdgeFeature(Mutations mutations, StateReader state, Edges edges, EdgePresence presence, Clock clock) {
         this.handlers = new EdgeHandlers(mutations, state, edges, presence, clock);
         this.monitor = new EdgeMonitor(edges, clock);
+        this.overview = new EdgeOverview(edges, presence).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

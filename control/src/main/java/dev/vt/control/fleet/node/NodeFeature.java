@@ -3,6 +3,7 @@ package dev.vt.control.fleet.node;
 import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -20,6 +21,7 @@ public final class NodeFeature implements Feature {
     private final NodeMonitor monitor;
     private final KeyRotator keys;
     private final NodeAddresses addresses;
+    private final List<OverviewSource> overview;
 
     /**
      * @param connected tests whether a node is connected to this server
@@ -43,6 +45,12 @@ public final class NodeFeature implements Feature {
         this.addresses = addresses;
         this.monitor = new NodeMonitor(nodes, heartbeats, conditions, connected, elsewhere, config, clock);
         this.keys = new KeyRotator(nodes, heartbeats, network, clock);
+        this.overview = new NodeOverview(nodes, heartbeats, conditions).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

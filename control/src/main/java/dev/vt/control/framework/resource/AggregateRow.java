@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Json;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -37,6 +38,10 @@ public record AggregateRow(
                 instant(row, "updated_at"),
                 nullableInstant(row, "deleted_at"),
                 row.getLong("last_event_id"));
+    }
+
+    public Owner owner() {
+        return new Owner(orgId, projectId, appId, envId);
     }
 
     public boolean deleted() {

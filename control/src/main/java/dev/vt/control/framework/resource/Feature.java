@@ -1,6 +1,7 @@
 package dev.vt.control.framework.resource;
 
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import io.helidon.webserver.http.HttpService;
@@ -48,6 +49,11 @@ public interface Feature {
     }
 
     default List<Reconciler> reconcilers() {
+        return List.of();
+    }
+
+    /** Returns what it contributes to the list of problems and to the list of running operations. */
+    default List<OverviewSource> overview() {
         return List.of();
     }
 

@@ -7,6 +7,8 @@ import dev.vt.control.cluster.metric.ServerMetrics.Reading;
 import dev.vt.control.crypto.ca.CertificateAuthority;
 import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
 import dev.vt.control.crypto.ca.ServerTls;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
@@ -52,7 +54,7 @@ public final class ApiCertificate implements AutoCloseable {
     private final Clock clock;
     private final Thread thread = Thread.ofVirtual().name("api-certificate").unstarted(this::run);
 
-    private @Nullable X509Certificate served;
+    private volatile @Nullable X509Certificate served;
     private String lastProblem = "";
     private @Nullable ApiOrders orders;
 
@@ -108,6 +110,31 @@ public final class ApiCertificate implements AutoCloseable {
                 log.error("API certificate is not usable file={} reason={}", files.certificate(), lastProblem);
             }
         }
+    }
+
+    /** Reports a certificate that is missing or about to expire. Any thread may call it. */
+    public List<ActiveProblem> problems() {
+        X509Certificate leaf = served;
+        String fix = source instanceof ApiCertificateSource.OwnFiles files
+                ? "replace " + files.certificate() + " and its key"
+                : "on the server: cat " + dataDir.resolve(ERROR_FILE);
+        if (leaf == null) {
+            return List.of(ActiveProblem.warning(
+                    "api_certificate_missing",
+                    Subject.CLUSTER,
+                    "the API has no certificate for " + source.domain(),
+                    null,
+                    fix));
+        }
+        Instant end = leaf.getNotAfter().toInstant();
+        return CertificateProblems.expiresSoon(leaf.getNotBefore().toInstant(), end, clock.instant())
+                ? List.of(ActiveProblem.warning(
+                        "api_certificate_expiring",
+                        Subject.CLUSTER,
+                        "the API's certificate for " + source.domain() + " is valid only until " + end,
+                        null,
+                        fix))
+                : List.of();
     }
 
     private void serve(Identity identity) {

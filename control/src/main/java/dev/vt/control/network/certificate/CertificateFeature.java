@@ -6,7 +6,11 @@ import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.crypto.ca.AuthoritySet;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.fleet.edge.EdgePresence;
+import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.OverviewSource;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -15,11 +19,13 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.network.route.RouteCertificates;
 import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Projection;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 
@@ -49,6 +55,14 @@ public final class CertificateFeature implements Feature, RouteCertificates {
     @Override
     public String name() {
         return "certificate";
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(new OverviewSource.Problems(
+                "certificates",
+                Access.org("routes:read"),
+                visible -> wiring.state().read(handle -> problems(handle, visible))));
     }
 
     @Override
@@ -116,6 +130,20 @@ public final class CertificateFeature implements Feature, RouteCertificates {
                 wiring.state().read(Certificate::all).stream()
                         .map(each -> CertificateStatus.of(each, policy.issuer(each.hostname()), List.of(), now))
                         .toList());
+    }
+
+    private List<ActiveProblem> problems(Handle handle, Predicate<Owner> visible) {
+        Issuer.Policy policy = policy(handle);
+        Instant now = wiring.clock().instant();
+        return Certificate.all(handle).stream()
+                .filter(each -> visible.test(each.row().owner()))
+                .flatMap(each -> CertificateProblems.of(
+                        Subject.env(each.row().owner()),
+                        CertificateStatus.of(
+                                each, policy.issuer(each.hostname()), EdgeDelivery.recipients(handle, each), now),
+                        now)
+                        .stream())
+                .toList();
     }
 
     private Issuer.Policy policy() {

@@ -4,7 +4,11 @@ import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.compute.placement.Instances;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Nodes;
+import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.OverviewSource;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
@@ -19,6 +23,7 @@ import java.util.function.Supplier;
 public final class OverlayFeature implements Feature {
     private final OverlayHandlers handlers;
     private final RelayReconciler relays;
+    private final List<OverviewSource> overview;
 
     public OverlayFeature(
             StateReader state,
@@ -32,6 +37,18 @@ public final class OverlayFeature implements Feature {
             Clock clock) {
         this.handlers = new OverlayHandlers(state, nodes, heartbeats, instances, networks, watch);
         this.relays = new RelayReconciler(state, nodes, heartbeats, system, config, clock);
+        this.overview = List.of(OverviewSource.problems(
+                "the network",
+                Access.operator("cluster:read"),
+                () -> watch.conditions().stream()
+                        .map(condition -> ActiveProblem.warning(
+                                condition.code(), Subject.CLUSTER, condition.detail(), null, "vt overlay matrix"))
+                        .toList()));
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

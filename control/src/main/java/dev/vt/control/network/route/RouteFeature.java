@@ -15,6 +15,7 @@ import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.http.Signature;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ResourceFeature;
@@ -51,6 +52,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
     private final Routes routes;
     private final DesiredReleases desired;
     private final RouteCertificates certificates;
+    private final List<OverviewSource> overview;
 
     public RouteFeature(
             ServerContext context, Envs envs, Routes routes, DesiredReleases desired, RouteCertificates certificates) {
@@ -59,6 +61,12 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         this.routes = routes;
         this.desired = desired;
         this.certificates = certificates;
+        this.overview = new RouteOverview(context.state(), context.clock()).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

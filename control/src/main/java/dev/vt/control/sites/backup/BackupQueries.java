@@ -45,4 +45,10 @@ final class BackupQueries extends ResourceQueries<SiteBackup> {
     List<SiteBackup> ofSite(String siteId) {
         return select("site_id = ? AND deleted_at IS NULL", siteId);
     }
+
+    /** Returns the last backup with a result of each environment, if it failed. */
+    List<SiteBackup> lastIfFailed() {
+        return select(
+                "status = 'failed' AND id IN (SELECT max(id) FROM site_backups WHERE status IN ('completed', 'failed') GROUP BY site_env_id)");
+    }
 }

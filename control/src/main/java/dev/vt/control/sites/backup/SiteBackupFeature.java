@@ -5,10 +5,13 @@ import static java.util.Objects.requireNonNullElse;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.http.Signature;
 import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
@@ -59,6 +62,11 @@ public final class SiteBackupFeature extends ResourceFeature<SiteBackup, SiteBac
     @Override
     public List<Reconciler> reconcilers() {
         return List.of(reconciler);
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(OverviewSource.problems("site backups", Access.org("sites:read"), this::problems));
     }
 
     @Override
@@ -138,5 +146,21 @@ public final class SiteBackupFeature extends ResourceFeature<SiteBackup, SiteBac
 
     private static String fileName(String label) {
         return label.replace('/', '-');
+    }
+
+    private List<ActiveProblem> problems() {
+        return new BackupQueries(state)
+                .lastIfFailed().stream()
+                        .flatMap(backup -> envs
+                                .find(new OrgScope(backup.orgId()), backup.siteEnvId())
+                                .filter(env -> !env.row().deleted())
+                                .map(env -> ActiveProblem.error(
+                                        "site_backup_failed",
+                                        env.subject(),
+                                        "the last backup of site " + env.label() + " failed",
+                                        backup.error(),
+                                        "vt sites backups create " + env.label()))
+                                .stream())
+                        .toList();
     }
 }

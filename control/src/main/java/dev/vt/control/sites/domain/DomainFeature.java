@@ -8,6 +8,8 @@ import dev.vt.control.framework.http.Signature;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ResourceFeature;
@@ -82,6 +84,11 @@ public final class DomainFeature extends ResourceFeature<SiteDomain, DomainEvent
     @Override
     public List<Reconciler> reconcilers() {
         return List.of(monitor);
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(OverviewSource.problems("site domains", Access.org("sites:read"), this::problems));
     }
 
     @Override
@@ -186,5 +193,23 @@ public final class DomainFeature extends ResourceFeature<SiteDomain, DomainEvent
                                 status.dns() == DomainStatus.Dns.WRONG
                                         ? "set the DNS records (" + records + "), then run: " + check
                                         : check));
+    }
+
+    private List<ActiveProblem> problems() {
+        return domains.all().stream()
+                .filter(domain -> domain.status().problem() != null)
+                .map(domain -> {
+                    SiteEnv env = envs.get(domain.siteEnvId());
+                    boolean works = domain.status().ready();
+                    return new ActiveProblem(
+                            works ? ActiveProblem.Severity.WARNING : ActiveProblem.Severity.ERROR,
+                            works ? "site_domain_at_risk" : "site_domain_not_ready",
+                            env.subject(),
+                            "domain " + domain.hostname() + " of site " + env.label()
+                                    + (works ? " needs attention" : " is not ready"),
+                            domain.status().problem(),
+                            "vt sites domains list " + env.label());
+                })
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.control.framework.resource.JsonColumns;
@@ -99,6 +100,10 @@ public record SiteEnv(
     /** Returns the name on the command line: {@code shop} for production, otherwise {@code shop/staging}. */
     public String label() {
         return kind == EnvKind.PRODUCTION ? siteName : siteName + "/" + name;
+    }
+
+    public Subject subject() {
+        return new Subject(Subject.Kind.SITE_ENV, id(), label(), row.owner());
     }
 
     /** Whether its creation has succeeded, so that WordPress is installed. */

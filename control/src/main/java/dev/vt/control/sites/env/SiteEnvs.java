@@ -1,6 +1,7 @@
 package dev.vt.control.sites.env;
 
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
@@ -60,5 +61,20 @@ public final class SiteEnvs extends ResourceQueries<SiteEnv> {
             draft.append(
                     SiteEvent.CODEC.encode(Site.TYPE.key(env.siteId()), env.owner(), new SiteEvent.StateChanged(next)));
         }
+    }
+
+    /** Returns one problem for each environment that a job left in an unknown state. */
+    public List<ActiveProblem> problems() {
+        return all().stream()
+                .filter(env -> env.state() == SiteState.FAILED)
+                .map(env -> ActiveProblem.error(
+                        "site_failed",
+                        env.subject(),
+                        "site " + env.label() + " has failed",
+                        env.installed()
+                                ? "a job ended without confirming the state of the host"
+                                : "its creation did not succeed",
+                        "vt sites reset " + env.label() + " --wait"))
+                .toList();
     }
 }

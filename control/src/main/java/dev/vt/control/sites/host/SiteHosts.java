@@ -1,10 +1,13 @@
 package dev.vt.control.sites.host;
 
 import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.sites.vault.SiteVault;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The facade for site hosts. Thread-safe. */
@@ -60,5 +63,33 @@ public final class SiteHosts extends ResourceQueries<SiteHost> {
 
     private static String vaultKey(String hostId) {
         return hostId + "/ssh";
+    }
+
+    /** Returns the hosts that are unreachable, and the findings of the latest check of the others. */
+    public List<ActiveProblem> problems() {
+        List<ActiveProblem> problems = new ArrayList<>();
+        for (SiteHost host : all()) {
+            Subject subject = new Subject(
+                    Subject.Kind.SITE_HOST, host.id(), host.name(), host.row().owner());
+            String name = "site host " + host.name();
+            String fix = "vt site-hosts check " + host.name();
+            if (host.status() == HostStatus.UNREACHABLE) {
+                problems.add(ActiveProblem.error(
+                        "site_host_unreachable",
+                        subject,
+                        name + " is unreachable",
+                        "the last attempt to sign in failed",
+                        fix));
+            } else {
+                host.findings()
+                        .forEach(finding -> problems.add(ActiveProblem.warning(
+                                "site_host_check_failed",
+                                subject,
+                                name + ": " + finding.message(),
+                                finding.fix(),
+                                fix)));
+            }
+        }
+        return problems;
     }
 }

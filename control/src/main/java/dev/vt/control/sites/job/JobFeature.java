@@ -8,6 +8,7 @@ import dev.vt.control.framework.http.Signature;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ResourceFeature;
@@ -43,6 +44,7 @@ public final class JobFeature extends ResourceFeature<Job, JobEvent> implements 
     private final JobLogs logs;
     private final JobDispatcher dispatcher;
     private final JobPruner pruner;
+    private final List<OverviewSource> overview;
 
     public JobFeature(JobServices services) {
         super(services.context(), Job.TYPE, JobEvent.CODEC, new JobProjection());
@@ -50,6 +52,17 @@ public final class JobFeature extends ResourceFeature<Job, JobEvent> implements 
         this.logs = new JobLogs(state, services.config());
         this.dispatcher = new JobDispatcher(services, writer, logs);
         this.pruner = new JobPruner(services, writer);
+        this.overview = new JobOverview(
+                        services.jobs(),
+                        services.envs(),
+                        services.hosts(),
+                        services.context().clock())
+                .sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

@@ -182,4 +182,12 @@ public final class Jobs extends ResourceQueries<Job> {
                     "finish upgrading the servers"));
         }
     }
+
+    /** Returns the jobs that failed after this time, unless a job of the same type was queued on the same target later. */
+    List<Job> lastFailedSince(Instant time) {
+        return select("""
+                status = 'failed' AND finished_at > ? AND NOT EXISTS (
+                    SELECT 1 FROM jobs later WHERE later.id > jobs.id AND later.type = jobs.type AND later.host_id = jobs.host_id
+                    AND later.site_env_id IS NOT DISTINCT FROM jobs.site_env_id)""", time);
+    }
 }

@@ -16,6 +16,7 @@ import dev.vt.control.framework.json.Schema.OneOf;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.ShortName;
 import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ResourceFeature;
@@ -96,6 +97,11 @@ public final class SiteEnvFeature extends ResourceFeature<SiteEnv, SiteEnvEvent>
     @Override
     public List<Reconciler> reconcilers() {
         return List.of(expiry);
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(OverviewSource.problems("sites", Access.org("sites:read"), envs::problems));
     }
 
     @Override

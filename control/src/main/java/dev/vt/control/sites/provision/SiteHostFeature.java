@@ -19,6 +19,7 @@ import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Name;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Edit;
 import dev.vt.control.framework.resource.Reconciler;
@@ -119,6 +120,11 @@ public final class SiteHostFeature extends ResourceFeature<SiteHost, SiteHostEve
     @Override
     public List<Reconciler> reconcilers() {
         return List.of(new HostMonitor(hosts, checks, context.system()));
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(OverviewSource.problems("site hosts", Access.org("sites:read"), hosts::problems));
     }
 
     @Override

@@ -25,6 +25,7 @@ import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Name;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Feature;
@@ -103,6 +104,12 @@ public final class DiskFeature implements Feature {
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
         DiskEvent.CODEC.register(schemas);
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(
+                OverviewSource.problems("data disks", Access.operator("vms:read"), () -> state.read(Disks::problems)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.vt.control.storage.job;
 
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.History;
 import dev.vt.control.framework.resource.Mutations;
@@ -22,6 +23,7 @@ public final class VolumeJobFeature implements Feature {
     private final BackupHandlers backups;
     private final ImpactHandlers impact;
     private final BackupReconciler reconciler;
+    private final List<OverviewSource> overview;
 
     public VolumeJobFeature(
             Mutations mutations,
@@ -35,6 +37,12 @@ public final class VolumeJobFeature implements Feature {
         this.backups = new BackupHandlers(mutations, state, volumes, jobs);
         this.impact = new ImpactHandlers(state, vms, clock);
         this.reconciler = new BackupReconciler(state, volumes, jobs, system, clock);
+        this.overview = new VolumeJobOverview(state, volumes, jobs, clock).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

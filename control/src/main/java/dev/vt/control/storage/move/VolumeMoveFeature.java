@@ -3,6 +3,7 @@ package dev.vt.control.storage.move;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.compute.placement.GroupStatuses;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.History;
 import dev.vt.control.framework.resource.Mutations;
@@ -21,6 +22,7 @@ import java.util.List;
 public final class VolumeMoveFeature implements Feature {
     private final MoveHandlers handlers;
     private final MoveReconciler reconciler;
+    private final List<OverviewSource> overview;
 
     public VolumeMoveFeature(
             Mutations mutations,
@@ -35,6 +37,12 @@ public final class VolumeMoveFeature implements Feature {
         Moves moves = new Moves(state, volumes, jobs, replacement, processes, clock);
         this.handlers = new MoveHandlers(mutations, state, envs, volumes, moves);
         this.reconciler = new MoveReconciler(moves, system);
+        this.overview = new MoveOverview(state, volumes, clock).sources();
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Feature;
@@ -65,6 +66,17 @@ public final class PoolFeature implements Feature {
     @Override
     public String name() {
         return "pool";
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(OverviewSource.problems(
+                "pools",
+                Access.operator("vms:read"),
+                () -> pools.all().stream()
+                        .flatMap(node -> node.pools().stream())
+                        .flatMap(pool -> pool.problem().stream())
+                        .toList()));
     }
 
     @Override

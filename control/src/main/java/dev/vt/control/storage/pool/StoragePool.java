@@ -1,8 +1,11 @@
 package dev.vt.control.storage.pool;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.kernel.Json;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +63,19 @@ public record StoragePool(
     /** @param percent a percentage of the capacity */
     public static boolean hasLessFree(@Nullable Long freeBytes, long capacityBytes, int percent) {
         return freeBytes != null && freeBytes / Math.max(1, percent) < capacityBytes / 100;
+    }
+
+    Optional<ActiveProblem> problem() {
+        Subject subject = Subject.inCluster(Subject.Kind.POOL, id, name);
+        String pool = "pool " + name + " on node " + nodeName;
+        String code = "pool_" + state.word();
+        String fix = "vt pools list";
+        return switch (state) {
+            case PENDING, OK -> Optional.empty();
+            case FILLING -> Optional.of(ActiveProblem.warning(code, subject, pool + " is filling up", detail, fix));
+            case LOW -> Optional.of(ActiveProblem.error(code, subject, pool + " is almost full", detail, fix));
+            case DEGRADED -> Optional.of(ActiveProblem.error(code, subject, pool + " is degraded", detail, fix));
+        };
     }
 
     ObjectNode json() {

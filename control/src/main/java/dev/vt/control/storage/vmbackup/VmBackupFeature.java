@@ -4,7 +4,9 @@ import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.compute.vm.VmRestores;
 import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ServerContext;
@@ -17,6 +19,7 @@ import java.util.function.Supplier;
 public final class VmBackupFeature implements Feature {
     private final VmBackupHandlers handlers;
     private final VmBackupReconciler reconciler;
+    private final List<OverviewSource> overview;
 
     public VmBackupFeature(
             ServerContext context,
@@ -27,6 +30,13 @@ public final class VmBackupFeature implements Feature {
             ServerMetrics metrics) {
         this.handlers = new VmBackupHandlers(context.mutations(), context.state(), backups, vms, restores);
         this.reconciler = new VmBackupReconciler(context, backups, vms, config, metrics);
+        this.overview = List.of(OverviewSource.operations(
+                "VM backups", Access.operator("vms:read"), () -> context.state().read(VmBackupQueries::running)));
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     @Override

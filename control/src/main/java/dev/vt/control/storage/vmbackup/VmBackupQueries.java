@@ -5,6 +5,8 @@ import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.compute.vm.RestorePoint;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.VmBackupLookup;
+import dev.vt.control.framework.overview.RunningOperation;
+import dev.vt.control.framework.overview.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,6 +77,21 @@ public final class VmBackupQueries implements VmBackupLookup {
     static Map<String, List<VmBackup>> byVm(Handle handle) {
         return select(handle, "TRUE" + NEWEST_FIRST).stream()
                 .collect(Collectors.groupingBy(VmBackup::vmId, TreeMap::new, Collectors.toList()));
+    }
+
+    static List<RunningOperation> running(Handle handle) {
+        return select(handle, "status = 'running' ORDER BY id").stream()
+                .map(backup -> new RunningOperation(
+                        backup.id(),
+                        RunningOperation.Kind.BACKUP,
+                        "backup",
+                        Subject.inCluster(
+                                Subject.Kind.VM, backup.vmId(), backup.created().vmName()),
+                        false,
+                        null,
+                        backup.row().createdAt(),
+                        "vt vms backups " + backup.created().vmName()))
+                .toList();
     }
 
     private static List<VmBackup> select(Handle handle, String condition, Object... arguments) {

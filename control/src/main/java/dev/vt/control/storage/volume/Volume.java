@@ -1,6 +1,7 @@
 package dev.vt.control.storage.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Owner;
@@ -72,6 +73,10 @@ public record Volume(
 
     public String name() {
         return definition.name();
+    }
+
+    public Subject subject() {
+        return new Subject(Subject.Kind.VOLUME, id(), name(), owner());
     }
 
     public AggregateKey key() {

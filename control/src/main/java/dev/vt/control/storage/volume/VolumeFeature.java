@@ -5,7 +5,9 @@ import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -25,6 +27,7 @@ public final class VolumeFeature implements Feature {
 
     private final HoldReconciler hold;
     private final VolumeReplacement replacement;
+    private final List<OverviewSource> overview;
 
     /**
      * @param config the committed configuration; a cached one could be older than the event that woke the reconciler
@@ -46,6 +49,12 @@ public final class VolumeFeature implements Feature {
         this.replacement = new VolumeReplacement(volumes, envs, changes, handlers::wanted);
 
         this.hold = new HoldReconciler(volumes, state, system, config, clock);
+        this.overview = List.of(OverviewSource.problems("volumes", Access.org("volumes:read"), volumes::problems));
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return overview;
     }
 
     public VolumeReplacement replacement() {

@@ -9,6 +9,7 @@ import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
@@ -296,6 +297,19 @@ public final class Volumes {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM volumes WHERE backup_enabled AND made AND deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> Volume.of(row, null))
+                .list());
+    }
+
+    List<ActiveProblem> problems() {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM volumes WHERE status = 'error' AND deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> Volume.of(row, null))
+                .map(volume -> ActiveProblem.error(
+                        "volume_error",
+                        volume.subject(),
+                        "volume " + volume.name() + " has an error",
+                        ActiveProblem.cause(volume.detail(), volume.reasonCode()),
+                        "vt volumes describe " + volume.id()))
                 .list());
     }
 

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.server.overview;
+
+import org.jspecify.annotations.NullMarked;
