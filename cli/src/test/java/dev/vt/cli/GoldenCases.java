@@ -37,6 +37,7 @@ abstract class GoldenCases {
                 new InstanceGoldens(),
                 new TopGoldens(),
                 new TaskGoldens(),
+                new OverviewGoldens(),
                 new VolumeGoldens(),
                 new VmGoldens(),
                 new DiskGoldens(),

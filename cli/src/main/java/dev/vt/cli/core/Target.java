@@ -89,8 +89,17 @@ public final class Target {
         return resolve("org", () -> "/v1/orgs", () -> "/v1/orgs");
     }
 
+    /** Returns the id of the org if a flag, the context or the manifest names one, and else an empty string. */
+    public String orgIdIfGiven() {
+        return has("org") ? orgId() : "";
+    }
+
     public String orgPath() {
-        return "/v1/orgs/" + org().str("id");
+        return "/v1/orgs/" + orgId();
+    }
+
+    private String orgId() {
+        return org().str("id");
     }
 
     public Doc project() {

@@ -42,8 +42,19 @@ public final class DoctorCommand extends VtCommand {
     @Option(names = "--host", description = "Also check the requirements for running a server, agent or edge")
     private boolean host;
 
+    @Option(
+            names = "--problems",
+            description = "List the problems of apps, VMs, sites, backups and the cluster instead")
+    private boolean problems;
+
     @Override
     protected int run(Session session) {
+        if (problems && host) {
+            throw usage("--problems and --host cannot be combined");
+        }
+        if (problems) {
+            return report(session, ProblemChecks.all(session));
+        }
         List<Check> checks = new ArrayList<>();
         checks.add(settings(session));
         checks.addAll(ServerChecks.all(session));

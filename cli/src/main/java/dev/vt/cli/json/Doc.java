@@ -32,6 +32,18 @@ public final class Doc {
         return value instanceof Map;
     }
 
+    /**
+     * Reads this object as a record. The component {@code nodeId} takes the member {@code node_id}. Members that the record
+     * lacks are ignored. A missing member reads as null if the component is {@code @Nullable}, and otherwise as empty, zero
+     * or false.
+     *
+     * <p>A component is a String, a number, a boolean, a {@code @Nullable} Instant, an enum with the constant
+     * {@code UNKNOWN}, a record, or a List or Map of these.
+     */
+    public <R extends Record> R as(Class<R> type) {
+        return Records.read(this, type);
+    }
+
     public Doc get(String name) {
         return value instanceof Map<?, ?> map ? new Doc(map.get(name)) : NULL;
     }
