@@ -23,6 +23,6 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
   },
-  server: { host: '127.0.0.1', proxy },
+  server: { fs: { allow: ['.', '../docs/reference'] }, host: '127.0.0.1', proxy },
   preview: { host: '127.0.0.1', proxy },
 });

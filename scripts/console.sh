@@ -19,7 +19,7 @@ install_dependencies() {
 
 # Prints a digest of the names and contents of all build inputs, so that a deleted file counts as a change too.
 source_digest() {
-  find api/openapi console/{src,tools,index.html,package.json,package-lock.json,tsconfig.json,vite.config.ts} \
+  find api/openapi docs/reference/configuration.md console/{src,tools,index.html,package.json,package-lock.json,tsconfig.json,vite.config.ts} \
     -type f ! -name schema.d.ts ! -name '*.test.ts' -print0 | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum
 }
 

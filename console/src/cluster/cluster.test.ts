@@ -121,16 +121,16 @@ describe('heartbeats', () => {
     expect(observedInstances({})).toEqual([]);
     expect(observedConditions({ observed: { conditions: 'x' } })).toEqual([]);
     const instances = [{ memory_bytes: 5 }, null, { memory_bytes: '7' }];
-    expect(usedMemory({ id: 'a', observed: { instances } }, [])).toBe(5);
+    expect(observedInstances({ observed: { instances } }).map(({ memoryBytes }) => memoryBytes)).toEqual([
+      5,
+      undefined,
+    ]);
+    expect(usedMemory({ observed: { host: { memory_bytes: '7' } } })).toBeUndefined();
   });
 
-  it("adds the node's VMs that are not stopped", () => {
-    const vm = {
-      node_id: 'a',
-      status: 'paused',
-      resources: { cpu_millis: 1, memory_bytes: 64, disk_bytes: 1 },
-    } as const;
-    expect(usedMemory({ id: 'a' }, [vm, { ...vm, status: 'stopped' }, { ...vm, node_id: 'b' }])).toBe(64);
+  it("takes the used memory from the host's figure, as the usage history does", () => {
+    expect(usedMemory({ observed: { host: { memory_bytes: 64 }, instances: [{ memory_bytes: 5 }] } })).toBe(64);
+    expect(usedMemory({})).toBeUndefined();
   });
 });
 

@@ -1,17 +1,55 @@
 import { useQueries } from '@tanstack/preact-query';
 import { Link } from 'wouter-preact';
-import { getQuery, useGet, type Schema } from '../api';
-import { capitalize, Chart, formatBytes, formatDuration, plural, Section, Stat, Time } from '../ui';
-import { inService, type ClusterFacts } from './clusterProblems';
+import { getQuery, useGet, useList, type Result, type Schema } from '../api';
+import {
+  capitalize,
+  Chart,
+  formatBytes,
+  formatDuration,
+  Loaded,
+  plural,
+  Section,
+  Stat,
+  Time,
+  type Loadable,
+} from '../ui';
 
-export function ClusterSummary({ facts: { cluster, nodes, edges, lastBackup } }: { facts: ClusterFacts }) {
+/** Whether a node or edge is expected to be running. */
+function inService({ state }: Schema<'Node'> | Schema<'Edge'>): boolean {
+  return state === 'active' || state === 'draining';
+}
+
+export function ClusterSummary({ nodes }: { nodes: Loadable<Schema<'Node'>[]> }) {
+  const cluster = useGet('/v1/cluster', {});
+  const edges = useList('/v1/edges', {});
+  const backups = useList('/v1/cluster/backups', {}, { query: { order: 'desc' }, max: 1 });
+  const data = cluster.data &&
+    nodes.data &&
+    edges.data &&
+    backups.data && { cluster: cluster.data, nodes: nodes.data, edges: edges.data, lastBackup: backups.data[0] };
+  return (
+    <Section title="Cluster" actions={<Link href="/cluster/nodes">All nodes</Link>}>
+      <Loaded query={{ data, error: cluster.error ?? nodes.error ?? edges.error ?? backups.error }}>
+        {(facts) => <Figures {...facts} />}
+      </Loaded>
+    </Section>
+  );
+}
+
+interface Facts {
+  cluster: Result<'get', '/v1/cluster'>;
+  nodes: Schema<'Node'>[];
+  edges: Schema<'Edge'>[];
+  lastBackup: Schema<'ClusterBackup'> | undefined;
+}
+
+function Figures({ cluster, nodes, edges, lastBackup }: Facts) {
   const continuous = useGet('/v1/cluster/continuous-backup', {}).data;
-  if (!cluster || !nodes || !edges) return null;
   const online = nodes.filter((node) => inService(node) && node.health === 'online');
   const total = (resource: 'cpu_millis' | 'memory_bytes') =>
     online.reduce((sum, node) => sum + node.allocatable[resource], 0);
   return (
-    <Section title="Cluster" actions={<Link href="/cluster/nodes">All nodes</Link>}>
+    <>
       <div class="grid">
         <Stat label="Nodes online" value={`${online.length} of ${nodes.filter(inService).length}`}>
           {plural(edges.filter(inService).length, 'edge')} in service
@@ -33,7 +71,7 @@ export function ClusterSummary({ facts: { cluster, nodes, edges, lastBackup } }:
         )}
       </div>
       <NodeUsage nodes={online} />
-    </Section>
+    </>
   );
 }
 
@@ -61,7 +99,7 @@ function NodeUsage({ nodes }: { nodes: Schema<'Node'>[] }) {
         series={lines('cpu_millis')}
         format={(millis) => String(Math.round(millis) / 1000)}
       />
-      <Chart title={`Memory${scope}`} series={lines('memory_bytes')} format={formatBytes} binary />
+      <Chart title={`Memory used${scope}`} series={lines('memory_bytes')} format={formatBytes} binary />
     </div>
   );
 }

@@ -1,66 +1,28 @@
 import { Link } from 'wouter-preact';
-import { envHref, orgHref, useSession } from '../api';
+import { envHref, orgHref, useList, useSession } from '../api';
 import { envHealth, readyCount } from '../apps/health';
-import {
-  Button,
-  Command,
-  Empty,
-  ErrorNotice,
-  Icon,
-  Loading,
-  Notice,
-  Page,
-  plural,
-  Section,
-  Status,
-  Table,
-  Tag,
-  Time,
-} from '../ui';
+import { Button, Empty, Notice, Page, Section, Status, Table, Tag, Time } from '../ui';
 import { ClusterSummary } from './ClusterSummary';
 import './overview.css';
-import type { EnvFacts, Problem } from './problems';
-import { MAX_ENVIRONMENTS, useFacts } from './useFacts';
+import { Problems } from './Problems';
+import { MAX_ENVIRONMENTS, useApps, type AppRow } from './useApps';
 
 export function Overview() {
   const { caller, org } = useSession();
-  const { environments, truncated, cluster, problems, loading, error } = useFacts();
-  const firstVisit = environments.data?.length === 0;
+  const { rows, truncated } = useApps();
+  const nodes = useList('/v1/nodes', {}, { enabled: caller.operator });
+  const firstVisit = rows.data?.length === 0;
   return (
-    <Page title="Overview">
-      {truncated && <Notice>This page checks only the first {MAX_ENVIRONMENTS} environments.</Notice>}
-      {error && <ErrorNotice error={error} />}
-      {problems.length > 0 ? (
-        <Section title={plural(problems.length, 'problem')}>
-          <ul class="card problems">
-            {problems.map((problem) => (
-              <ProblemItem key={problem.key} problem={problem} />
-            ))}
-          </ul>
-        </Section>
-      ) : loading ? (
-        <div class="card all-clear">
-          <Loading />
-        </div>
-      ) : (
-        !error &&
-        !firstVisit && (
-          <div class="card all-clear good">
-            <Icon name="check" />
-            <div>
-              <strong>No problems</strong>
-              <p class="muted">
-                Checked deploys, instances, certificates
-                {caller.operator ? ', backups, VMs, nodes and edges' : ' and backups'}.
-              </p>
-            </div>
-          </div>
-        )
-      )}
+    <Page
+      title="Overview"
+      actions={<Button href={org ? orgHref(org, '/running') : '/running'}>Running operations</Button>}
+    >
+      <Problems />
       <Section title="Apps" actions={org && !firstVisit && <Link href={orgHref(org, '/apps')}>All apps</Link>}>
+        {truncated && <Notice>This table shows only the first {MAX_ENVIRONMENTS} environments.</Notice>}
         <Table
           label="Apps"
-          rows={environments}
+          rows={rows}
           rowKey={({ context }) => context.env.id}
           search={({ context }) => `${context.app.name} ${context.env.name}`}
           columns={[
@@ -74,10 +36,10 @@ export function Overview() {
               cell: ({ context }) => <Tag>{context.env.name}</Tag>,
               sort: ({ context }) => context.env.name,
             },
-            { header: 'Status', cell: (facts) => <EnvState facts={facts} /> },
+            { header: 'Status', cell: ({ status }) => <EnvState status={status} /> },
             {
               header: 'Instances',
-              cell: ({ status }) => status && readyCount(status.processes),
+              cell: ({ status }) => status?.data && readyCount(status.data.processes),
             },
             {
               header: 'Last deploy',
@@ -85,33 +47,17 @@ export function Overview() {
               sort: ({ lastDeploy }) => lastDeploy?.created_at ?? '',
             },
           ]}
-          empty={<FirstStep hasNoNodes={cluster.nodes?.length === 0} />}
+          empty={<FirstStep hasNoNodes={nodes.data?.length === 0} />}
         />
       </Section>
-      {caller.operator && <ClusterSummary facts={cluster} />}
+      {caller.operator && <ClusterSummary nodes={nodes} />}
     </Page>
   );
 }
 
-function ProblemItem({ problem: { tone, title, reason, next } }: { problem: Problem }) {
-  return (
-    <li class={tone}>
-      <span role="img" aria-label={tone === 'bad' ? 'Error' : 'Warning'}>
-        <Icon name="alert" />
-      </span>
-      <div>
-        <h3>{title}</h3>
-        <p class="muted">{reason}</p>
-        <Command words={next.command} />
-      </div>
-      <Button href={next.href}>{next.label}</Button>
-    </li>
-  );
-}
-
-function EnvState({ facts }: { facts: EnvFacts }) {
-  if (!facts.status) return null;
-  const { label, tone } = envHealth(facts.status.processes);
+function EnvState({ status }: Pick<AppRow, 'status'>) {
+  if (!status?.data) return <span class="muted">{status?.error ? 'Unknown' : 'Loading…'}</span>;
+  const { label, tone } = envHealth(status.data.processes);
   return <Status value={label} tone={tone} />;
 }
 

@@ -1,3 +1,4 @@
+import { useState } from 'preact/hooks';
 import { Link } from 'wouter-preact';
 import { send, useSession } from '../api';
 import { useStore } from '../lib/store';
@@ -25,6 +26,9 @@ export function Sidebar() {
   const { caller } = useSession();
   const entries = useNavEntries();
   const current = useCurrentHref(entries.map((entry) => entry.href));
+  // One group is open beside the org's pages, so that the sidebar fits the window: the one chosen on this page, or else the page's own.
+  const [chosen, setChosen] = useState<{ group: string | undefined; on: string | undefined }>();
+  const open = chosen && chosen.on === current ? chosen.group : entries.find(({ href }) => href === current)?.group;
   const dark = useStore(theme) === 'dark';
   return (
     <nav class="sidebar" aria-label="Main">
@@ -34,19 +38,37 @@ export function Sidebar() {
       </Link>
       <div class="nav-groups">
         {NAV_GROUPS.map((group) => {
-          const links = entries.filter((entry) => entry.group === group);
-          return (
-            links.length > 0 && (
-              <div key={group} role="group" aria-label={group}>
-                {group !== 'Org' && <p class="nav-heading">{group}</p>}
-                {links.map(({ href, icon, label }) => (
-                  <Link key={href} href={href} aria-current={href === current ? 'page' : undefined}>
-                    <Icon name={icon} />
-                    {label}
-                  </Link>
-                ))}
-              </div>
-            )
+          const links = entries
+            .filter((entry) => entry.group === group)
+            .map(({ href, icon, label }) => (
+              <Link
+                key={href}
+                href={href}
+                aria-current={href === current ? 'page' : undefined}
+                onClick={() => setChosen(undefined)}
+              >
+                <Icon name={icon} />
+                {label}
+              </Link>
+            ));
+          if (links.length === 0) return null;
+          return group === 'Org' ? (
+            <div key={group} role="group" aria-label={group}>
+              {links}
+            </div>
+          ) : (
+            <details key={group} open={group === open}>
+              <summary
+                class="nav-heading"
+                onClick={(event) => {
+                  event.preventDefault();
+                  setChosen({ group: group === open ? undefined : group, on: current });
+                }}
+              >
+                {group}
+              </summary>
+              {links}
+            </details>
           );
         })}
       </div>

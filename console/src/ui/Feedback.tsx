@@ -51,7 +51,11 @@ export function Empty({ title, icon, children, action, command }: EmptyProps) {
 }
 
 export function Loading() {
-  return <div class="loading" role="status" aria-label="Loading" />;
+  return (
+    <div class="loading" role="status">
+      Loading…
+    </div>
+  );
 }
 
 export interface Loadable<T> {

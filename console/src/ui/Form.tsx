@@ -11,6 +11,8 @@ export interface FormProps<F extends Fields> {
   fields?: F;
   /** Returns the names of the fields that do not apply to the current values. */
   hide?: (values: Values<F>) => (keyof F | false)[];
+  /** Further controls beside the fields, which change the fields' values. */
+  aside?: (values: Values<F>, set: (name: keyof F & string, value: Value) => void) => ComponentChildren;
   /** Shows what will change. */
   preview?: (values: Values<F>) => ComponentChildren;
   /** The equivalent command line, starting with `vt`. It must not contain a secret. */
@@ -26,7 +28,7 @@ export interface FormProps<F extends Fields> {
 
 /** A form that keeps its content after an error and shows the error at the field that caused it. */
 export function Form<const F extends Fields>(props: FormProps<F>) {
-  const { hide, preview, command, confirm, danger, submitLabel, onSubmit, onCancel } = props;
+  const { hide, aside, preview, command, confirm, danger, submitLabel, onSubmit, onCancel } = props;
   const fields: Fields = props.fields ?? {};
   const [edits, setEdits] = useState<Record<string, Value>>({});
   const [typedName, setTypedName] = useState('');
@@ -61,6 +63,16 @@ export function Form<const F extends Fields>(props: FormProps<F>) {
     }
   }
 
+  const set = (name: string, value: Value) => setEdits((previous) => ({ ...previous, [name]: value }));
+  const inputs = visible.map((entry) => (
+    <FieldInput
+      key={entry.name}
+      {...entry}
+      error={errors.byField[entry.name]}
+      onChange={(value) => set(entry.name, value)}
+    />
+  ));
+
   return (
     <form
       ref={form}
@@ -72,14 +84,14 @@ export function Form<const F extends Fields>(props: FormProps<F>) {
         void submit();
       }}
     >
-      {visible.map((entry) => (
-        <FieldInput
-          key={entry.name}
-          {...entry}
-          error={errors.byField[entry.name]}
-          onChange={(value) => setEdits((previous) => ({ ...previous, [entry.name]: value }))}
-        />
-      ))}
+      {aside ? (
+        <div class="form-columns">
+          <div class="stack">{aside(values, set)}</div>
+          <div class="stack">{inputs}</div>
+        </div>
+      ) : (
+        inputs
+      )}
       {preview?.(values)}
       {confirm !== undefined && (
         <FieldInput

@@ -4,6 +4,7 @@ import { isRecord } from '../../lib/guards';
 import { Button, download, Form, Loaded, Notice, Section } from '../../ui';
 import { useDeploys, useRelease, useReleases, useSecrets, type EnvProps } from '../context';
 import { ImportSecrets, SetSecret } from '../secrets/actions';
+import { CommonSettings } from './CommonSettings';
 import { manifestToml } from './manifest';
 import { reviewPlan } from './plan';
 import { findStarter, starterManifest } from './starters';
@@ -111,6 +112,9 @@ function Editor({
               initial: manifest,
             },
           }}
+          aside={(values, set) => (
+            <CommonSettings manifest={values.manifest} onChange={(text) => set('manifest', text)} />
+          )}
           preview={(values) => (
             <div class="row">
               <Button small icon="download" onClick={() => download('vt.toml', values.manifest)}>

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { invalidField, send, type Schema } from '../../api';
 import { Action, Loaded, type Field } from '../../ui';
 import { checkPairs, parsePairs } from '../labels';
+import { DESCRIPTIONS } from './descriptions';
 import { Advice, COMMENT_FIELD, ConfigChanges } from './parts';
 import { parseValue, valueText, withSettings, type Document, type Setting } from './settings';
 
@@ -75,7 +76,9 @@ function saving(config: Config, read: (text: string) => Setting[]) {
 
 export function ChangeSetting({ config, setting, fallback }: { config: Config; setting: Setting; fallback: unknown }) {
   const { path, value } = setting;
-  const common = { label: 'Value', initial: valueText(value), hint: `Default: ${JSON.stringify(fallback)}` };
+  const { text, values } = DESCRIPTIONS.get(path) ?? {};
+  const hint = [text, values && `Values: ${values}`, `Default: ${JSON.stringify(fallback)}`].filter(Boolean).join('. ');
+  const common = { label: 'Value', initial: valueText(value), hint };
   const field = (
     typeof value === 'boolean'
       ? { ...common, type: 'select', options: ['true', 'false'] }

@@ -1,6 +1,8 @@
 import { useGet, type Schema } from '../../api';
 import { Button, download, Empty, Loaded, Notice, Page, Select, Table, Tag, useSearchParam } from '../../ui';
 import { ChangeSetting, ChangeSettings } from './ChangeSettings';
+import './config.css';
+import { DESCRIPTIONS } from './descriptions';
 import { Advice, TABS } from './parts';
 import { readableSize, settingsOf, type Setting } from './settings';
 
@@ -65,7 +67,7 @@ function Settings({ config }: { config: Schema<'Config'> }) {
   const words = search.toLowerCase().split(/\s+/);
   const rows = settingsOf(config.document).filter(
     ({ path }) =>
-      words.every((word) => path.includes(word)) &&
+      words.every((word) => matches(path, word)) &&
       (!section || path.startsWith(`${section}.`)) &&
       (!only || defaults.has(path)),
   );
@@ -104,7 +106,15 @@ function Settings({ config }: { config: Schema<'Config'> }) {
           rows={{ data: fromDefaults.data && rows, error: fromDefaults.error }}
           rowKey={(setting) => setting.path}
           columns={[
-            { header: 'Key', cell: (setting) => <span class="mono">{setting.path}</span> },
+            {
+              header: 'Key',
+              cell: ({ path }) => (
+                <div class="setting-key">
+                  <span class="mono">{path}</span>
+                  <p class="muted">{DESCRIPTIONS.get(path)?.text}</p>
+                </div>
+              ),
+            },
             { header: 'Value', cell: (setting) => <Value {...setting} /> },
             {
               header: 'Default',
@@ -123,11 +133,28 @@ function Settings({ config }: { config: Schema<'Config'> }) {
   );
 }
 
+/** A word with a dot is part of a key; any other word may also be in the description. */
+function matches(path: string, word: string): boolean {
+  return (
+    path.includes(word) || (!word.includes('.') && (DESCRIPTIONS.get(path)?.text.toLowerCase().includes(word) ?? false))
+  );
+}
+
 function Value(setting: Setting) {
   const size = readableSize(setting);
+  const lines = [setting.value ?? '']
+    .flat()
+    .filter((item) => item !== '')
+    .map((item) => (typeof item === 'string' ? item : JSON.stringify(item)));
   return (
-    <>
-      <span class="mono">{JSON.stringify(setting.value)}</span> {size && <span class="muted">({size})</span>}
-    </>
+    <div class="setting-value">
+      {lines.length === 0 && <span class="muted">None</span>}
+      {lines.map((line, index) => (
+        <div key={index} class="mono">
+          {line}
+        </div>
+      ))}
+      {size && <span class="muted">{size}</span>}
+    </div>
   );
 }

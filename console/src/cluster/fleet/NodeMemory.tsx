@@ -1,10 +1,9 @@
-import { useList, type Schema } from '../../api';
+import type { Schema } from '../../api';
 import { BytesMeter } from '../parts';
-import { usedMemory } from './observed';
+import { isSilent, usedMemory } from './observed';
 
 export function NodeMemory({ node }: { node: Schema<'Node'> }) {
-  const vms = useList('/v1/vms', {}, { poll: false }).data ?? [];
-  return (
-    <BytesMeter label={`Memory of ${node.name}`} value={usedMemory(node, vms)} max={node.allocatable.memory_bytes} />
-  );
+  const used = usedMemory(node);
+  if (used === undefined || isSilent(node)) return <span class="muted">Not reported</span>;
+  return <BytesMeter label={`Memory of ${node.name}`} value={used} max={node.inventory.memory_bytes} />;
 }

@@ -93,6 +93,7 @@ function Details({ node }: Props) {
           items={{
             'CPU cores': `${allocatable.cpu_millis / 1000} (${inventory.arch})`,
             'Memory used': <NodeMemory node={node} />,
+            'Memory for workloads': formatBytes(allocatable.memory_bytes),
             Disk: formatBytes(allocatable.disk_bytes),
             Drivers: inventory.drivers.map(({ name, version }) => [name, version].filter(Boolean).join(' ')).join(', '),
             KVM: inventory.kvm ? 'Available' : 'Not available',

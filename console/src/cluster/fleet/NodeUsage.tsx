@@ -28,7 +28,7 @@ export function NodeUsage({ node }: { node: Schema<'Node'> }) {
           return (
             <div class="grid wide">
               <Chart title="CPU cores" series={of('cpu_millis')} format={(millis) => String(millis / 1000)} />
-              <Chart title="Memory" series={of('memory_bytes')} format={formatBytes} binary />
+              <Chart title="Memory used" series={of('memory_bytes')} format={formatBytes} binary />
               <Chart title="Requests" series={of('requests_per_second')} format={(rate) => `${round(rate)}/s`} />
             </div>
           );

@@ -38,18 +38,9 @@ export function isSilent({ health }: Pick<Schema<'Node'>, 'health'>): boolean {
   return health === 'suspect' || health === 'offline';
 }
 
-type VmFootprint = Pick<Schema<'Vm'>, 'node_id' | 'status' | 'resources'>;
-
-const OCCUPIES_MEMORY: VmFootprint['status'][] = ['starting', 'running', 'paused', 'stopping', 'unknown'];
-
-/** Returns the memory that instances report, plus the full size of standalone VMs, which heartbeats omit. */
-export function usedMemory(node: Machine & { id: string }, vms: VmFootprint[]): number {
-  return [
-    ...observedInstances(node).map(({ memoryBytes }) => memoryBytes ?? 0),
-    ...vms
-      .filter((vm) => vm.node_id === node.id && OCCUPIES_MEMORY.includes(vm.status))
-      .map((vm) => vm.resources.memory_bytes),
-  ].reduce((sum, bytes) => sum + bytes, 0);
+/** Returns the memory in use on the whole machine, which is also what its usage history records. */
+export function usedMemory({ observed }: Machine): number | undefined {
+  return isRecord(observed?.host) ? number(observed.host.memory_bytes) : undefined;
 }
 
 /** Returns the problems that the machine reports, each as its code and its detail. */
