@@ -61,6 +61,10 @@ class Transaction:
     def change_options(self, names: Sequence[str], change: Callable[[], object]) -> tuple[OptionChange, ...]:
         """Runs `change`, which may alter the named options. Returns the undo records of those that it did alter."""
         earlier, begun = self._journal.options, option_changes.begin(self._env, names)
+        if _dump(self._env.id).exists():
+            # The dump restores the options too. `begun` may hold values from after the dump, which an undo must not write back.
+            change()
+            return option_changes.finish(self._env, begun)
         self._write(replace(self._journal, options=begun + earlier))
         try:
             change()
@@ -123,6 +127,15 @@ def transaction(ctx: Context, name: str = "change") -> Iterator[Transaction]:
         finally:
             _ignore_cancel()
             _resolve(env.id, ctx.log)
+
+
+def revert(ctx: Context, release_id: str, options: tuple[OptionChange, ...]) -> None:
+    """Switches back to a release and restores its options after a commit. The timer completes this if the step does not."""
+    with files.lock(_lock_name(ctx.env.id)):
+        _resolve(ctx.env.id, ctx.log)
+        recovery_timer.start(ctx.env.id)
+        files.save(_journal_file(ctx.env.id), Journal(ctx.env, ctx.job.id, "revert", previous_release=release_id, options=options))
+        _resolve(ctx.env.id, ctx.log)
 
 
 def committed(ctx: Context, name: str = "change") -> bool:

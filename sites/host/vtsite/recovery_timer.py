@@ -15,6 +15,8 @@ def start(env_id: str) -> None:
             process.run(["systemctl", "daemon-reload"])
     # Enabled as well as started, so that it also runs after a restart of the host.
     process.run(["systemctl", "enable", "--no-reload", "--now", _timer(env_id)])
+    # systemctl does not sync its link, and the journal may be on another file system.
+    files.sync_directory(UNITS / "timers.target.wants")
 
 
 def stop(env_id: str) -> None:

@@ -14,7 +14,7 @@ from enum import StrEnum
 from functools import partial
 from pathlib import Path
 
-from vtsite import caches, files, health, in_flight, journal, option_changes, php_errors, process, rehearsal, releases
+from vtsite import caches, files, health, in_flight, journal, php_errors, process, rehearsal, releases
 from vtsite.errors import StepError
 from vtsite.health import Finding, Report
 from vtsite.layout import Layout
@@ -217,11 +217,9 @@ def _watch_migrated(target: Target, plan: _Plan) -> Report:
 
 
 def _switch_back(ctx: Context, outcome: Outcome) -> None:
-    releases.activate(ctx.env, outcome.previous_release_id)
-    ctx.log(f"switched back to release {outcome.previous_release_id}; the database keeps its new schema, because visitors have used it")
     record = files.load(option_record_file(ctx.env, outcome.release_id), OptionRecord) or OptionRecord()
-    option_changes.undo(ctx.env, record.changes)
-    caches.clear(ctx.env)
+    journal.revert(ctx, outcome.previous_release_id, record.changes)
+    ctx.log("the database keeps its new schema, because visitors have used it")
 
 
 def _undone(ctx: Context, plan: _Plan, report: Report, verdict: Verdict) -> Outcome:
@@ -240,6 +238,7 @@ def _discard_unless_current(env: Env, release_id: str) -> None:
     if releases.current(env) != release_id:
         in_flight.drain(env, DRAIN_SECONDS, release_id)
         releases.remove(env, release_id)
+        files.sync_directory(Layout(env).releases)
         option_record_file(env, release_id).unlink(missing_ok=True)
 
 
