@@ -49,7 +49,7 @@ def paused_change(host):
         if not journal.committed(ctx):
             with write_pause(ctx) as changes:
                 changes.save_database()
-                host.rows("wp_orders")["first"] = "new"
+                host.rows("wp_orders")["first"] += ", changed once"
                 changes.switch_release("rel_2")
 
     return attempt
@@ -64,7 +64,7 @@ def deploy(code, broken=lambda host, rehearsal: False):
             if rollout.needs_candidate(ctx):
                 with rollout.building(ctx.env, "rel_2"):
                     host.add_release(ctx.env, "rel_2", code)
-            rollout.roll_out(ctx, "rel_2")
+            assert rollout.roll_out(ctx, "rel_2").rollout.previous_release_id == "rel_1"
 
         return attempt
 
@@ -105,7 +105,7 @@ NEW_CODE = OLD | {"code": "new"}
 NEW_SCHEMA = OLD | MIGRATED | {"code": "migration"}
 REPLACED = NEW_CODE | {"uploads": "new", "options": {"blogname": "new", "rewrite_rules": "old"}, "first order": "new"}
 SCENARIOS = {
-    "change under a pause": Scenario(paused_change, NEW_CODE | {"first order": "new"}),
+    "change under a pause": Scenario(paused_change, NEW_CODE | {"first order": "old, changed once"}),
     "deploy": Scenario(deploy("new"), NEW_CODE),
     "deploy that fails its rehearsal": Scenario(deploy("new", lambda *_: True), OLD, "release_unhealthy"),
     "deploy whose migration fails": Scenario(deploy("migration", when_live), OLD, "release_unhealthy"),
