@@ -15,6 +15,7 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>images</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>manifest</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>identity</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId></dependency>

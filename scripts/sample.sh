@@ -51,7 +51,7 @@ if [ -z "$url" ]; then
 fi
 vt_dev certs ca > "$state_dir/ca.pem"
 answers_https() { curl -sf --max-time 3 --noproxy '*' --cacert "$state_dir/ca.pem" "$url/" -o /dev/null; }
-await 120 answers_https || die "the sample app does not answer on $url/; see: ./vt endpoints list ${target[*]}"
+await 120 answers_https || die "the sample app does not answer on $url/; see: ./vt routes endpoints list ${target[*]}"
 
 sign_in_link=$(vt_dev dashboard --no-open 2>/dev/null) || sign_in_link="run ./vt dashboard"
 

@@ -90,7 +90,7 @@ def _certbot(name: str, domain: str, settings: Settings, challenge: list[str]) -
         completed = process.run(argv, timeout=CERTBOT_TIMEOUT_SECONDS, check=False, env=variables)
     if completed.returncode != 0:
         reason = failure_reason(completed.stdout + completed.stderr)
-        fix = "check the DNS records, and the ACME settings: vt sites settings get"
+        fix = "check the DNS records, and the ACME settings: vt sites settings show"
         raise StepError("certificate_failed", f"no certificate was issued for {domain}: {reason}", fix)
 
 

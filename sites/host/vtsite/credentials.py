@@ -39,5 +39,5 @@ def ensure(env: Env) -> Credentials:
 def load(env: Env) -> Credentials:
     stored = files.load(Layout(env).state / "credentials.json", Credentials)
     if stored is None:
-        raise StepError("environment_missing", f"{env.label} does not exist on its host", f"see why: vt jobs list --site {env.site_slug}")
+        raise StepError("environment_missing", f"{env.label} does not exist on its host", f"see why: vt sites jobs list --site {env.site_slug}")
     return stored

@@ -75,7 +75,7 @@ def activate(env: Env, release_id: str) -> None:
 def require_current(env: Env) -> str:
     release_id = current(env)
     if release_id is None:
-        raise StepError("release_missing", f"{env.label} has no release on its host", f"see why: vt jobs list --site {env.site_slug}")
+        raise StepError("release_missing", f"{env.label} has no release on its host", f"see why: vt sites jobs list --site {env.site_slug}")
     return release_id
 
 

@@ -84,7 +84,7 @@ def find(kind: str, name: str) -> Callable[..., object]:
         if declaration.search(source.read_text(encoding="utf-8")):
             importlib.import_module(".".join(source.relative_to(PACKAGE.parent).with_suffix("").parts))
             return _handlers[kind, name]
-    raise StepError("host_outdated", f"vt-site on this host has no {kind} named {name}", "update the host: vt site-hosts provision HOST --wait")
+    raise StepError("host_outdated", f"vt-site on this host has no {kind} named {name}", "update the host: vt sites hosts provision HOST --wait")
 
 
 def _register(kind: str, name: str, handler: F) -> F:

@@ -97,7 +97,7 @@ def select(env: Env, components: Sequence[Component], selection: Selection) -> l
     if missing := sorted(wanted - {(component.kind, component.name) for component in components}):
         kind, name = missing[0]
         installed = ", ".join(sorted(component.name for component in components if component.kind is kind)) or "none"
-        raise StepError("update_invalid", f"{env.label} has no {kind} named {name}; installed: {installed}", f"vt sites updates {env.label}")
+        raise StepError("update_invalid", f"{env.label} has no {kind} named {name}; installed: {installed}", f"vt sites updates list {env.label}")
     return [component for component in components if component.new_version and (selection.all or (component.kind, component.name) in wanted)]
 
 

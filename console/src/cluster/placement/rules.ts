@@ -1,4 +1,4 @@
-// Converts placement rules to and from the one-line form of `vt policies create --rule`.
+// Converts placement rules to and from the one-line form of `vt placement policies create --rule`.
 import type { Schema } from '../../api';
 import { invalidField } from '../../api/problem';
 

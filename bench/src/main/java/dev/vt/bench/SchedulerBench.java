@@ -118,6 +118,7 @@ public final class SchedulerBench {
         for (int i = 0; i < count; i++) {
             nodes.add(new NodeView(
                     nodeId(i),
+                    nodeId(i),
                     NodeState.ACTIVE,
                     i < offline ? NodeHealth.OFFLINE : NodeHealth.ONLINE,
                     false,

@@ -43,6 +43,11 @@ final class Arguments {
         return words.toArray(String[]::new);
     }
 
+    /** Returns whether the expanded command line is {@code vt help --all} or {@code vt --help --all}. */
+    static boolean wantAllCommands(List<String> words) {
+        return words.size() == 2 && words.contains("--all") && (words.contains("--help") || words.contains("-h"));
+    }
+
     /** Moves global flags that precede the command to after it, so that {@code vt --org acme apps list} parses. */
     static String[] flagsLast(String[] args) {
         List<String> flags = new ArrayList<>();

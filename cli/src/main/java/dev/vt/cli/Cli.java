@@ -29,7 +29,13 @@ public final class Cli {
         if (given.length > 0 && given[0].equals(Completion.WORD)) {
             return Completion.run(shell, List.of(given).subList(1, given.length));
         }
-        String[] args = Arguments.expandShortcuts(Arguments.flagsLast(given));
+        List<String> words = List.of(Arguments.expandShortcuts(Arguments.flagsLast(given)));
+        if (Arguments.wantAllCommands(words)) {
+            shell.out().print(CommandTree.allCommandsHelp());
+            shell.out().flush();
+            return 0;
+        }
+        String[] args = CommandTree.withCurrentNames(words).toArray(String[]::new);
         boolean json = Arguments.wantJson(args);
         CommandLine root = CommandTree.forCommand(shell, firstWord(args), wordsAfterCommand(args));
         root.setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8));

@@ -3,6 +3,8 @@ package dev.vt.cli;
 import dev.vt.cli.command.CommandDefinition;
 import dev.vt.cli.command.CommandProvider;
 import dev.vt.cli.command.CommandRegistry;
+import dev.vt.cli.command.CommandSet;
+import dev.vt.cli.command.FormerNames;
 import dev.vt.cli.command.HelpGroup;
 import dev.vt.cli.core.ShellCommand;
 import dev.vt.cli.shell.Shell;
@@ -31,7 +33,8 @@ public final class CommandTree {
         private boolean help;
     }
 
-    private final CommandRegistry registry = CommandRegistry.of(CommandProvider.all());
+    private static final CommandRegistry REGISTRY = CommandRegistry.of(CommandProvider.all());
+
     private final IdentityHashMap<CommandSpec, CommandDefinition> definitions = new IdentityHashMap<>();
     private final @Nullable Shell shell;
 
@@ -42,6 +45,17 @@ public final class CommandTree {
     /** Returns the complete tree, with aliases, for inspection and parsing. Its commands cannot be executed. */
     public static CommandLine full() {
         return new CommandTree(null).build(null, true, List.of());
+    }
+
+    /** Returns a command line with the former name of its command, if it has one, replaced by the current name. */
+    public static List<String> withCurrentNames(List<String> arguments) {
+        return FormerNames.resolve(REGISTRY, arguments);
+    }
+
+    /** Renders {@code vt help --all}. */
+    static String allCommandsHelp() {
+        return HelpText.ofAll(
+                new CommandTree(null).build(null, false, List.of()).getCommandSpec(), REGISTRY);
     }
 
     /**
@@ -57,7 +71,7 @@ public final class CommandTree {
     /** @param words the arguments after the name; where they name a subcommand, its siblings are not built */
     static CommandLine forCommand(@Nullable Shell shell, String name, List<String> words) {
         CommandTree tree = new CommandTree(shell);
-        CommandDefinition only = tree.registry.find(name).orElse(null);
+        CommandDefinition only = REGISTRY.find(name).orElse(null);
         return tree.build(only, only != null, words);
     }
 
@@ -69,7 +83,7 @@ public final class CommandTree {
             add(root, only, withSubcommands, words);
         } else {
             for (HelpGroup group : HelpGroup.values()) {
-                registry.commands(group).forEach(definition -> add(root, definition, withSubcommands, List.of()));
+                REGISTRY.commands(group).forEach(definition -> add(root, definition, withSubcommands, List.of()));
             }
         }
         root.setUnmatchedOptionsArePositionalParams(false);
@@ -94,14 +108,12 @@ public final class CommandTree {
         }
         definitions.put(line.getCommandSpec(), definition);
         if (withSubcommands) {
-            List<CommandDefinition> subcommands = definition.loadSubcommands();
-            Optional<CommandDefinition> named = subcommands.stream()
-                    .filter(subcommand -> !words.isEmpty() && subcommand.isNamed(words.getFirst()))
-                    .findFirst();
+            CommandSet subcommands = definition.loadSubcommands();
+            Optional<CommandDefinition> named = words.stream().findFirst().flatMap(subcommands::find);
             if (named.isPresent()) {
                 add(line, named.get(), true, words.subList(1, words.size()));
             } else {
-                subcommands.forEach(subcommand -> add(line, subcommand, true, List.of()));
+                subcommands.definitions().forEach(subcommand -> add(line, subcommand, true, List.of()));
             }
         }
         parent.addSubcommand(definition.name(), line, definition.aliases().toArray(new String[0]));
@@ -114,6 +126,6 @@ public final class CommandTree {
         }
         // For "vt --help deploy" only one command was built, but the root's help lists all of them.
         boolean complete = spec.subcommands().values().stream().distinct().count() > 1;
-        return HelpText.ofRoot(complete ? spec : build(null, false, List.of()).getCommandSpec(), registry);
+        return HelpText.ofRoot(complete ? spec : build(null, false, List.of()).getCommandSpec());
     }
 }

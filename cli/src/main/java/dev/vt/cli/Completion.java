@@ -49,21 +49,29 @@ final class Completion {
 
     private Completion(Shell shell, List<String> words) {
         this.shell = shell;
-        this.before = words.isEmpty() ? List.of() : words.subList(0, words.size() - 1);
+        this.before = withCurrentNames(words.subList(0, Math.max(0, words.size() - 1)));
         this.prefix = words.isEmpty() ? "" : words.getLast();
-        this.command = CommandTree.forCommand(shell, commandName(before));
+        int start = commandIndex(before);
+        this.command = CommandTree.forCommand(shell, start < before.size() ? before.get(start) : "");
     }
 
-    /** Returns the first word that is neither a flag nor the value of a global flag. */
-    private static String commandName(List<String> words) {
+    private static List<String> withCurrentNames(List<String> words) {
+        int start = commandIndex(words);
+        List<String> current = new ArrayList<>(words.subList(0, start));
+        current.addAll(CommandTree.withCurrentNames(words.subList(start, words.size())));
+        return current;
+    }
+
+    /** Returns the index of the first word that is neither a flag nor the value of a global flag, or the number of words. */
+    private static int commandIndex(List<String> words) {
         for (int i = 0; i < words.size(); i++) {
             if (Arguments.takesValue(words.get(i))) {
                 i++;
             } else if (!words.get(i).startsWith("-")) {
-                return words.get(i);
+                return i;
             }
         }
-        return "";
+        return words.size();
     }
 
     /** @param words the arguments after the program name; the last one is completed */
@@ -149,9 +157,9 @@ final class Completion {
 
     private Collection<String> arguments() {
         String verb = path.isEmpty() ? "" : path.getLast();
-        String topLevel = path.isEmpty() ? "" : path.getFirst();
+        String noun = String.join(" ", path.size() > 1 ? path.subList(0, path.size() - 1) : path);
         int position = positionals.size();
-        return switch (topLevel) {
+        return switch (noun) {
             case "describe", "wait" ->
                 position == 0
                         ? ResourceTypes.names()
@@ -168,10 +176,10 @@ final class Completion {
                 names(ProcessCli.PROCESS).stream().map(name -> name + "=").toList();
             case "secrets" -> List.of("set", "unset", "rotate").contains(verb) ? secretKeys() : List.of();
             case "context" -> List.of("use", "delete").contains(verb) && position == 0 ? contexts() : List.of();
-            case "settings" -> List.of("get", "set").contains(verb) && position == 0 ? SETTINGS : List.of();
+            case "context settings" -> List.of("get", "set").contains(verb) && position == 0 ? SETTINGS : List.of();
             case "completion" -> List.of("bash", "zsh", "fish");
-            case "starters" ->
-                verb.equals("show")
+            case "manifest starters" ->
+                verb.equals("describe")
                         ? Starters.ALL.stream().map(Starters.Starter::name).toList()
                         : List.of();
             case "cluster" ->
@@ -183,8 +191,11 @@ final class Completion {
                                         .toList())
                         : List.of();
             default ->
-                path.size() == 2 && takesOne(verb) && (position == 0 || verb.equals("diff"))
-                        ? ResourceTypes.find(topLevel).map(this::names).orElse(List.of())
+                path.size() > 1
+                                && command.getSubcommands().isEmpty()
+                                && takesOne(verb)
+                                && (position == 0 || verb.equals("diff"))
+                        ? ResourceTypes.ofCommand("vt " + noun).map(this::names).orElse(List.of())
                         : List.of();
         };
     }

@@ -1,14 +1,17 @@
 package dev.vt.cli;
 
+import dev.vt.cli.command.CommandDefinition;
 import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.Example;
 import dev.vt.cli.command.HelpGroup;
 import dev.vt.cli.core.Globals;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,8 +25,31 @@ final class HelpText {
     /** A longer label gets a line of its own. */
     private static final int MAX_LABEL_WIDTH = 30;
 
+    /** The contents of {@code vt --help}, in order of use. A new command needs a place here only if most users need it. */
+    private static final List<Section> COMMON_COMMANDS = List.of(
+            new Section("Get started", List.of("setup", "dev", "login", "launch", "dashboard")),
+            new Section(
+                    "Run apps",
+                    List.of(
+                            "deploy",
+                            "open",
+                            "status",
+                            "logs",
+                            "exec",
+                            "run",
+                            "scale",
+                            "rollback",
+                            "secrets",
+                            "routes",
+                            "apps",
+                            "envs")),
+            new Section("Data, VMs and sites", List.of("volumes", "vms", "sites", "backups")),
+            new Section(
+                    "Operate",
+                    List.of("doctor", "running", "describe", "nodes", "cluster", "config", "orgs", "users")));
+
     private static final List<Example> FIRST_STEPS = List.of(
-            new Example("Sign in", "vt auth login --server https://vt.example.com"),
+            new Example("Sign in", "vt login https://vt.example.com"),
             new Example("Create an app and its vt.toml", "vt launch --name shop --image nginx:1.27"),
             new Example("Deploy it", "vt deploy --wait"),
             new Example("Open it in a browser", "vt open"));
@@ -32,33 +58,67 @@ final class HelpText {
             + "4 not found, 5 conflict, 6 temporary failure, 7 internal error, 8 wait timed out, 9 operation failed, "
             + "10 differences found, 130 interrupted";
 
+    private record Section(String title, List<String> commands) {}
+
     private record Row(String label, String description) {}
 
     private final StringBuilder out = new StringBuilder();
 
     private HelpText() {}
 
-    /** Renders {@code vt --help}: the top-level commands by help group. */
-    static String ofRoot(CommandSpec root, CommandRegistry registry) {
-        Map<HelpGroup, List<Row>> groups = new EnumMap<>(HelpGroup.class);
-        for (HelpGroup group : HelpGroup.values()) {
-            groups.put(
-                    group,
-                    registry.commands(group).stream()
-                            .map(command -> row(
-                                    Objects.requireNonNull(root.subcommands().get(command.name()))))
-                            .toList());
-        }
-        int labelWidth =
-                labelWidth(groups.values().stream().flatMap(List::stream).toList());
+    /** Renders {@code vt --help}: the common commands, on one screen. */
+    static String ofRoot(CommandSpec root) {
         HelpText help = new HelpText();
         help.header(root);
-        groups.forEach((group, rows) -> help.table(group.title(), rows, labelWidth));
+        help.sections(root, COMMON_COMMANDS, name -> "");
+        help.out.append("\nRun 'vt help --all' for all commands, and 'vt help COMMAND' for flags and examples.\n");
+        return help.out.toString();
+    }
+
+    /** Renders {@code vt help --all}: every top-level command by help group, with the resource types nested in it. */
+    static String ofAll(CommandSpec root, CommandRegistry registry) {
+        List<Section> sections = Stream.of(HelpGroup.values())
+                .map(group -> new Section(
+                        group.title(),
+                        registry.commands(group).stream()
+                                .map(CommandDefinition::name)
+                                .toList()))
+                .toList();
+        HelpText help = new HelpText();
+        help.header(root);
+        help.sections(root, sections, name -> nested(registry.find(name).orElseThrow()));
         help.examples(FIRST_STEPS);
         help.out.append("\nExit codes:\n  ");
         help.wrap(EXIT_CODES, ", ", 2);
         help.out.append("\nRun 'vt help COMMAND' for the flags and examples of a command.\n");
         return help.out.toString();
+    }
+
+    private static String nested(CommandDefinition command) {
+        List<String> names = command.loadSubcommands().definitions().stream()
+                .filter(subcommand ->
+                        !subcommand.loadSubcommands().definitions().isEmpty())
+                .map(CommandDefinition::name)
+                .sorted()
+                .toList();
+        return names.isEmpty() ? "" : " (also: " + String.join(", ", names) + ")";
+    }
+
+    /** @param suffix returns the text that follows the summary of a command */
+    private void sections(CommandSpec root, List<Section> sections, UnaryOperator<String> suffix) {
+        Map<String, List<Row>> tables = new LinkedHashMap<>();
+        for (Section section : sections) {
+            tables.put(
+                    section.title(),
+                    section.commands().stream()
+                            .map(name -> row(
+                                    Objects.requireNonNull(root.subcommands().get(name), name)))
+                            .map(row -> new Row(row.label(), row.description() + suffix.apply(row.label())))
+                            .toList());
+        }
+        int labelWidth =
+                labelWidth(tables.values().stream().flatMap(List::stream).toList());
+        tables.forEach((title, rows) -> table(title, rows, labelWidth));
     }
 
     /** Renders the help of any other command. The global flags come last, apart from the command's own. */
@@ -71,11 +131,20 @@ final class HelpText {
                     .append(String.join(", ", spec.aliases()))
                     .append('\n');
         }
+        List<CommandLine> subcommands =
+                spec.subcommands().values().stream().distinct().toList();
         help.table(
                 "Commands",
-                spec.subcommands().values().stream()
-                        .distinct()
+                subcommands.stream()
+                        .filter(command -> command.getSubcommands().isEmpty())
                         .map(HelpText::row)
+                        .toList());
+        help.table(
+                "Command groups",
+                subcommands.stream()
+                        .filter(command -> !command.getSubcommands().isEmpty())
+                        .map(HelpText::row)
+                        .sorted(Comparator.comparing(Row::label))
                         .toList());
         help.table(
                 "Arguments",

@@ -83,44 +83,44 @@ final class ClusterGoldens extends GoldenCases {
                         Fixtures.edge("draining"),
                         "edge=" + EDGE)));
         Consumer<StubApi> reserved = api -> api.on("GET /v1/hostname-reservations", page(Fixtures.reservation()));
-        both("hostname-reservations-list", "hostname-reservations list", reserved);
+        both("hostname-reservations-list", "routes reservations list", reserved);
         both(
                 "hostname-reservations-list-empty",
-                "hostname-reservations list",
+                "routes reservations list",
                 api -> api.on("GET /v1/hostname-reservations", page()));
-        text("hostname-reservations-describe", "hostname-reservations describe shop.example.com", reserved);
-        text("hostname-reservations-delete-unconfirmed", "hostname-reservations delete shop.example.com", reserved);
+        text("hostname-reservations-describe", "routes reservations describe shop.example.com", reserved);
+        text("hostname-reservations-delete-unconfirmed", "routes reservations delete shop.example.com", reserved);
         both(
                 "hostname-reservations-delete",
-                "hostname-reservations delete shop.example.com --yes",
+                "routes reservations delete shop.example.com --yes",
                 reserved.andThen(api -> api.on(
                         "DELETE /v1/hostname-reservations/shop.example.com",
                         mutation("hostname_reservations.lift", "applied", "null", NONE, "hostname=shop.example.com"))));
         Consumer<StubApi> addresses = api -> api.on("GET /v1/ipam", page(Fixtures.address()));
-        both("ipam-list", "ipam list", addresses);
-        both("ipam-list-empty", "ipam list", api -> api.on("GET /v1/ipam", page()));
-        text("ipam-describe", "ipam describe fd00:0:0:0:101::4 --events 0", addresses);
+        both("ipam-list", "cluster ipam list", addresses);
+        both("ipam-list-empty", "cluster ipam list", api -> api.on("GET /v1/ipam", page()));
+        text("ipam-describe", "cluster ipam describe fd00:0:0:0:101::4 --events 0", addresses);
         both(
                 "ipam-leaks",
-                "ipam leaks",
+                "cluster ipam leaks",
                 api -> api.on(
                         "GET /v1/ipam/leaks",
                         "{\"items\":[{\"address\":\"fd00:0:0:0:101::4\",\"kind\":\"leak\",\"owner_id\":\"inst_01k9ejze95es8r65rzyjka7903\","
                                 + "\"node_id\":\"node_01k9ejze95es8r65rzyjka7901\",\"since\":\"2030-01-02T03:00:00Z\"}]}"));
         both(
                 "ipam-reclaim",
-                "ipam reclaim fd00:0:0:0:101::4",
+                "cluster ipam reclaim fd00:0:0:0:101::4",
                 api -> api.on(
                         "POST /v1/ipam/fd00:0:0:0:101::4/reclaim",
                         mutation("ipam.reclaim", "applied", "null", NONE, "address=fd00:0:0:0:101::4")));
         both(
                 "tokens-list",
-                "tokens list",
+                "nodes tokens list",
                 api -> api.on("GET /v1/enrollment-tokens", page(Fixtures.enrollmentToken())));
-        both("tokens-list-empty", "tokens list", api -> api.on("GET /v1/enrollment-tokens", page()));
+        both("tokens-list-empty", "nodes tokens list", api -> api.on("GET /v1/enrollment-tokens", page()));
         both(
                 "tokens-create",
-                "tokens create --kind node --label zone=a",
+                "nodes tokens create --kind node --label zone=a",
                 api -> api.on(
                                 "POST /v1/enrollment-tokens",
                                 201,
@@ -135,7 +135,7 @@ final class ClusterGoldens extends GoldenCases {
                         .on("GET /v1/cluster", ledBy("srv-1")));
         text(
                 "tokens-create-ids",
-                "tokens create --kind node --format ids",
+                "nodes tokens create --kind node --format ids",
                 api -> api.on(
                         "POST /v1/enrollment-tokens",
                         201,
@@ -148,7 +148,7 @@ final class ClusterGoldens extends GoldenCases {
                                 "enrollment_token=" + TOKEN)));
         both(
                 "tokens-delete",
-                "tokens delete " + TOKEN + " --yes",
+                "nodes tokens revoke " + TOKEN + " --yes",
                 api -> api.on("GET /v1/enrollment-tokens/" + TOKEN, Fixtures.enrollmentToken())
                         .on(
                                 "DELETE /v1/enrollment-tokens/" + TOKEN,
@@ -166,7 +166,7 @@ final class ClusterGoldens extends GoldenCases {
                         + "\"handshake_age_s\":17,\"endpoint\":\"[fd99::2]:51820\",\"received_bytes\":1000,\"sent_bytes\":2000}]},"
                         + "{\"node_id\":\"node_01k9ejze95es8r65rzyjka7902\",\"name\":\"two\",\"overlay_ipv6\":\"fd00::2\","
                         + "\"device\":null,\"problem\":null,\"observed_at\":null,\"peers\":[]}]}";
-        both("overlay-matrix", "overlay matrix", api -> api.on("GET /v1/overlay/matrix", nodes));
+        both("overlay-matrix", "cluster overlay matrix", api -> api.on("GET /v1/overlay/matrix", nodes));
         both(
                 "explain-path",
                 "explain-path inst_01k9ejze95es8r65rzyjka7903 inst_01k9ejze95es8r65rzyjka7904 8080 --org acme",
@@ -316,11 +316,11 @@ final class ClusterGoldens extends GoldenCases {
                 + times;
         both(
                 "orphans-list",
-                "orphans list",
+                "cluster orphans list",
                 api -> api.on("GET /v1/orphans", page(orphan)).on("GET /v1/nodes", page()));
         both(
                 "orphans-adopt",
-                "orphans adopt db",
+                "cluster orphans adopt db",
                 api -> api.on("GET /v1/orphans", page(orphan))
                         .on(
                                 "POST /v1/orphans/" + orphanId + "/adopt",

@@ -71,7 +71,7 @@ class CommandTreeTest {
     }
 
     @Test
-    void globalFlagsAreThoseOfTheContract() {
+    void globalFlagsMatchTheContract() {
         assertThat(globals())
                 .containsExactlyInAnyOrder(
                         "--org",
@@ -92,7 +92,7 @@ class CommandTreeTest {
     }
 
     @Test
-    void commandsAndFlagsAreThoseOfTheContract() throws IOException {
+    void commandsAndFlagsMatchTheContract() throws IOException {
         List<String> actual = commands().entrySet().stream()
                 .map(command -> (command.getKey() + " " + String.join(" ", command.getValue())).strip())
                 .toList();
@@ -112,131 +112,132 @@ class CommandTreeTest {
 
     /** An implemented command must be removed from the list of planned ones. */
     @Test
-    void whatIsNotYetThereIsNotThere() throws IOException {
+    void noPlannedCommandIsAlreadyImplemented() throws IOException {
         Set<String> there = commands().keySet();
         assertThat(notYet()).isNotEmpty().noneMatch(there::contains);
     }
 
     /** Every specified command is either implemented or listed as planned. */
     @Test
-    void everyCommandOfTheContractIsThereOrToCome() throws IOException {
+    void everySpecifiedCommandIsImplementedOrPlanned() throws IOException {
         Set<String> known = new HashSet<>(commands().keySet());
         known.addAll(notYet());
-        assertThat(known)
-                .contains(
-                        "launch",
-                        "deploy",
-                        "apply",
-                        "plan",
-                        "diff",
-                        "status",
-                        "rollback",
-                        "scale",
-                        "restart",
-                        "exec",
-                        "exec revoke",
-                        "ssh",
-                        "port-forward",
-                        "logs tail",
-                        "logs query",
-                        "events tail",
-                        "events query",
-                        "describe",
-                        "wait",
-                        "orgs",
-                        "projects",
-                        "apps",
-                        "envs protect",
-                        "envs unprotect",
-                        "members",
-                        "service-principals",
-                        "quotas",
-                        "usage",
-                        "audit",
-                        "releases diff",
-                        "releases promote",
-                        "deploys",
-                        "processes",
-                        "instances restart",
-                        "instances diagnose",
-                        "routes",
-                        "endpoints",
-                        "ipv4",
-                        "egress",
-                        "network-policies",
-                        "secrets set",
-                        "secrets unset",
-                        "secrets import",
-                        "secrets list",
-                        "secrets validate",
-                        "secrets preview",
-                        "secrets render",
-                        "secrets rotate",
-                        "secrets rollback",
-                        "secrets versions",
-                        "secrets status",
-                        "secrets confirm",
-                        "volumes",
-                        "snapshots",
-                        "backups",
-                        "restores",
-                        "exec-sessions",
-                        "dev",
-                        "server",
-                        "agent",
-                        "edge",
-                        "cluster",
-                        "config",
-                        "tokens",
-                        "nodes",
-                        "edges",
-                        "vms",
-                        "templates",
-                        "networks",
-                        "pools",
-                        "disks",
-                        "policies",
-                        "users",
-                        "operations",
-                        "placement",
-                        "rebalance",
-                        "ipam",
-                        "overlay",
-                        "explain-path",
-                        "kernel",
-                        "admin keys",
-                        "bench boot",
-                        "runbook",
-                        "sites",
-                        "site-hosts",
-                        "jobs",
-                        "auth login",
-                        "auth logout",
-                        "auth status",
-                        "auth tokens list",
-                        "auth tokens create",
-                        "auth tokens revoke",
-                        "context list",
-                        "context show",
-                        "context create",
-                        "context use",
-                        "context delete",
-                        "settings list",
-                        "settings get",
-                        "settings set",
-                        "settings path",
-                        "manifest validate",
-                        "manifest fmt",
-                        "manifest show",
-                        "manifest schema",
-                        "starters list",
-                        "starters show",
-                        "doctor",
-                        "completion",
-                        "api",
-                        "debug",
-                        "version",
-                        "dashboard");
+        assertThat(Stream.of(
+                                "launch",
+                                "deploy",
+                                "apply",
+                                "plan",
+                                "diff",
+                                "status",
+                                "rollback",
+                                "scale",
+                                "restart",
+                                "exec",
+                                "exec revoke",
+                                "ssh",
+                                "port-forward",
+                                "logs tail",
+                                "logs query",
+                                "events tail",
+                                "events query",
+                                "describe",
+                                "wait",
+                                "orgs",
+                                "projects",
+                                "apps",
+                                "envs protect",
+                                "envs unprotect",
+                                "members",
+                                "service-principals",
+                                "quotas",
+                                "usage",
+                                "audit",
+                                "releases diff",
+                                "releases promote",
+                                "deploys",
+                                "processes",
+                                "instances restart",
+                                "instances diagnose",
+                                "routes",
+                                "endpoints",
+                                "ipv4",
+                                "egress",
+                                "network-policies",
+                                "secrets set",
+                                "secrets unset",
+                                "secrets import",
+                                "secrets list",
+                                "secrets validate",
+                                "secrets preview",
+                                "secrets render",
+                                "secrets rotate",
+                                "secrets rollback",
+                                "secrets versions",
+                                "secrets status",
+                                "secrets confirm",
+                                "volumes",
+                                "snapshots",
+                                "backups",
+                                "restores",
+                                "exec-sessions",
+                                "dev",
+                                "server",
+                                "agent",
+                                "edge",
+                                "cluster",
+                                "config",
+                                "tokens",
+                                "nodes",
+                                "edges",
+                                "vms",
+                                "templates",
+                                "networks",
+                                "pools",
+                                "disks",
+                                "policies",
+                                "users",
+                                "operations",
+                                "placement",
+                                "rebalance",
+                                "ipam",
+                                "overlay",
+                                "explain-path",
+                                "kernel",
+                                "admin keys",
+                                "bench boot",
+                                "runbook",
+                                "sites",
+                                "site-hosts",
+                                "jobs",
+                                "auth login",
+                                "auth logout",
+                                "auth status",
+                                "auth tokens list",
+                                "auth tokens create",
+                                "auth tokens revoke",
+                                "context list",
+                                "context show",
+                                "context create",
+                                "context use",
+                                "context delete",
+                                "settings list",
+                                "settings get",
+                                "settings set",
+                                "settings path",
+                                "manifest validate",
+                                "manifest fmt",
+                                "manifest show",
+                                "manifest schema",
+                                "starters list",
+                                "starters show",
+                                "doctor",
+                                "completion",
+                                "api",
+                                "debug",
+                                "version",
+                                "dashboard")
+                        .map(name -> String.join(" ", CommandTree.withCurrentNames(List.of(name.split(" "))))))
+                .isSubsetOf(known);
     }
 
     private static Set<String> notYet() throws IOException {
@@ -257,14 +258,14 @@ class CommandTreeTest {
 
     @ParameterizedTest
     @MethodSource("leaves")
-    void everyCommandExplainsItself(String words) {
+    void everyCommandPrintsHelp(String words) {
         Invocation done = Invocation.run("http://127.0.0.1:1", home, "", List.of((words + " --help").split(" ")));
         assertThat(done.exit()).as(done.err()).isZero();
         assertThat(done.out()).contains("Usage: vt ");
     }
 
     @Test
-    void everyCommandAndFlagSaysWhatItDoes() {
+    void everyCommandAndFlagHasADescription() {
         check(tree(), "vt");
     }
 
@@ -286,7 +287,7 @@ class CommandTreeTest {
 
     @ParameterizedTest
     @MethodSource("roles")
-    void aRoleGetsItsArgumentsAsTheyAre(String role) {
+    void aRoleReceivesItsArgumentsUnchanged(String role) {
         Invocation done = Invocation.run("http://127.0.0.1:1", home, "", List.of(role, "--help"));
         assertThat(done.out()).isEqualTo("role " + role + " [--help]\n");
     }

@@ -39,10 +39,10 @@ class CompletionTest {
     }
 
     @Test
-    void knowsCommandsAndFlags() throws IOException {
+    void completesCommandsAndFlags() throws IOException {
         try (StubApi api = new StubApi()) {
             assertThat(complete(api, "dep")).containsExactly("deploy", "deploys");
-            assertThat(complete(api, "orgs", "")).containsExactly("create", "delete", "describe", "list", "update");
+            assertThat(complete(api, "apps", "")).containsExactly("create", "delete", "describe", "list", "update");
             assertThat(complete(api, "--org", "acme", "logs", "t")).containsExactly("tail");
             assertThat(complete(api, "deploy", "--wa")).containsExactly("--wait", "--wait-timeout");
             assertThat(complete(api, "orgs", "list", "--format", "")).containsExactly("table", "json", "ids");
@@ -55,7 +55,7 @@ class CompletionTest {
     }
 
     @Test
-    void knowsNamesAndIds() throws IOException {
+    void completesNamesAndIds() throws IOException {
         try (StubApi api = new StubApi()) {
             String env = "/v1/orgs/" + Fixtures.ORG + "/envs/" + Fixtures.ENV;
             api.on(
@@ -75,7 +75,7 @@ class CompletionTest {
     }
 
     @Test
-    void isSilentOnErrorsAndRemembersTheLastAnswer() throws IOException {
+    void ignoresErrorsAndFallsBackToTheCache() throws IOException {
         assertThat(complete("http://127.0.0.1:1", "orgs", "describe", "")).isEmpty();
         assertThat(complete("nonsense", "orgs", "describe", "")).isEmpty();
         assertThat(complete("http://127.0.0.1:1", "nosuch", "x", "")).isEmpty();

@@ -21,11 +21,11 @@ final class ConfigGoldens extends GoldenCases {
         Consumer<StubApi> cluster = api -> api.on("GET " + path, config)
                 .on("GET /v1/nodes", page(node))
                 .on("PUT " + path, mutation("config.set", "applied", config, NONE, "config=" + id));
-        both("kernel-list", "kernel list", cluster);
-        both("kernel-set-default", "kernel set-default vtk-6.1.1", cluster);
-        both("kernel-set-default-lacking", "kernel set-default vtk-6.1.3", cluster);
-        text("kernel-set-default-forced", "kernel set-default vtk-6.1.3 --force", cluster);
-        both("kernel-rollback", "kernel rollback", cluster);
+        both("kernel-list", "cluster kernel list", cluster);
+        both("kernel-set-default", "cluster kernel set-default vtk-6.1.1", cluster);
+        both("kernel-set-default-lacking", "cluster kernel set-default vtk-6.1.3", cluster);
+        text("kernel-set-default-forced", "cluster kernel set-default vtk-6.1.3 --force", cluster);
+        both("kernel-rollback", "cluster kernel rollback", cluster);
     }
 
     private void config() {
@@ -41,7 +41,7 @@ final class ConfigGoldens extends GoldenCases {
                 path,
                 id,
                 config.replace("{\"raft\"", "{\"kernel\":{\"bundle\":\"vtk-6.1.2\",\"fallback\":\"own\"},\"raft\""));
-        both("config-get", "config get", api -> api.on("GET " + path, config));
+        both("config-get", "config show", api -> api.on("GET " + path, config));
         both(
                 "config-set",
                 set + " --comment more",
@@ -73,8 +73,8 @@ final class ConfigGoldens extends GoldenCases {
         String unset = tracked.replace("[\"raft.desired_voters\"]", "[]");
         Function<String, Consumer<StubApi>> becomes = after -> api -> api.on("GET " + path, tracked)
                 .on("PUT " + path, mutation("config.set", "applied", after, NONE, "config=" + id));
-        both("config-get-set", "config get --set", api -> api.on("GET " + path, tracked));
-        text("config-get-set-old-server", "config get --set", api -> api.on("GET " + path, config));
+        both("config-get-set", "config show --set", api -> api.on("GET " + path, tracked));
+        text("config-get-set-old-server", "config show --set", api -> api.on("GET " + path, config));
         text("config-set-default-value", "config set raft.heartbeat_ms=400", becomes.apply(tracked));
         both("config-unset", "config unset raft.desired_voters", becomes.apply(unset));
         text("config-unset-during-upgrade", "config unset raft.desired_voters", becomes.apply(tracked));

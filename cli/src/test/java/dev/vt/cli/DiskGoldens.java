@@ -24,46 +24,46 @@ final class DiskGoldens extends GoldenCases {
         Consumer<StubApi> one = api -> api.on("GET /v1/disks", Fixtures.page(ATTACHED))
                 .on("GET /v1/vms", Fixtures.page(Fixtures.vm("stopped")))
                 .on("GET /v1/nodes", Fixtures.page(Fixtures.node("active")));
-        both("disks-list", "disks list", one);
+        both("disks-list", "vms disks list", one);
         text(
                 "disks-create",
-                "disks create data --size 1GiB --node n1 --pool fast",
+                "vms disks create data --size 1GiB --node n1 --pool fast",
                 one.andThen(api -> api.on("POST /v1/disks", 201, created("disks", ATTACHED, "disk=" + DISK))));
         text(
                 "disks-attach",
-                "disks attach data --vm db",
+                "vms disks attach data --vm db",
                 one.andThen(api -> changed(api, "POST " + item + "/attach", "disks.attach", ATTACHED, "disk=" + DISK)));
         text(
                 "disks-detach",
-                "disks detach data",
+                "vms disks detach data",
                 one.andThen(api -> changed(api, "POST " + item + "/detach", "disks.detach", ATTACHED, "disk=" + DISK)));
         text(
                 "disks-grow",
-                "disks grow data --size 2Gi",
+                "vms disks resize data --size 2Gi",
                 one.andThen(api -> changed(api, "POST " + item + "/grow", "disks.grow", ATTACHED, "disk=" + DISK)));
 
         String healthy = pool("n1", "ok", "null");
         Consumer<StubApi> listed = api -> api.on("GET /v1/pools", "{\"items\":[" + healthy + "]}");
-        text("pools-list-users", "pools list", listed);
+        text("pools-list-users", "nodes pools list", listed);
         text(
                 "pools-create-refused",
-                "pools create fast --node n1 --path /mnt/nvme --wait",
+                "nodes pools create fast --node n1 --path /mnt/nvme --wait",
                 one.andThen(api -> api.on(
                                 "POST /v1/pools", 201, created("pools", pool("n1", "pending", "null"), "pool=" + POOL))
                         .on("GET /v1/pools/" + POOL, pool("n1", "degraded", "\"the directory is not empty\""))));
         text(
                 "pools-update",
-                "pools update fast --disable",
+                "nodes pools update fast --disable",
                 listed.andThen(
                         api -> changed(api, "PATCH /v1/pools/" + POOL, "pools.update", healthy, "pool=" + POOL)));
         text(
                 "pools-delete",
-                "pools delete fast --node n1",
+                "nodes pools delete fast --node n1",
                 listed.andThen(
                         api -> changed(api, "DELETE /v1/pools/" + POOL, "pools.delete", "null", "pool=" + POOL)));
         text(
                 "pools-delete-ambiguous",
-                "pools delete fast",
+                "nodes pools delete fast",
                 api -> api.on("GET /v1/pools", "{\"items\":[" + healthy + "," + pool("n2", "ok", "null") + "]}"));
     }
 

@@ -59,7 +59,7 @@ class GoldenTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void printsWhatItPrinted(GoldenCases.Case golden) throws IOException {
+    void outputMatchesTheGoldenFile(GoldenCases.Case golden) throws IOException {
         prepare();
         try (StubApi api = new StubApi()) {
             golden.setup().accept(api);

@@ -59,20 +59,38 @@ class HelpTest {
 
     static Stream<Shown> examples() {
         return commands(TREE)
-                .flatMap(command -> section(command.getUsageMessage(), "Examples").stream()
+                .flatMap(command -> section(
+                                command.getParent() == null ? CommandTree.allCommandsHelp() : command.getUsageMessage(),
+                                "Examples")
+                        .stream()
                         .map(String::strip)
                         .filter(line -> !line.startsWith("#"))
                         .map(line -> new Shown(command.getCommandSpec().qualifiedName(), line)));
     }
 
     @Test
-    void everyTopLevelCommandIsListedInExactlyOneGroup() {
-        String help = help("--help");
+    void theRootHelpFitsOneScreen() {
+        List<String> lines = help("--help").lines().toList();
+        assertThat(lines).hasSizeLessThanOrEqualTo(45).allMatch(line -> line.length() <= 100);
+        assertThat(lines.stream().filter(line -> line.startsWith("  "))).hasSizeBetween(25, 32);
+        assertThat(lines.getLast()).contains("vt help --all");
+    }
+
+    @Test
+    void helpAllNamesTheNestedResourceTypes() {
+        assertThat(help("help", "--all")).isEqualTo(help("--help", "--all")).contains("hosts", "jobs", "Exit codes:");
+    }
+
+    @Test
+    void helpAllListsEveryTopLevelCommandInExactlyOneGroup() {
+        String help = help("help", "--all");
         List<String> listed = new ArrayList<>();
         for (HelpGroup group : HelpGroup.values()) {
             List<String> lines = section(help, group.title());
             assertThat(lines).as(group.title()).isNotEmpty();
-            lines.forEach(line -> listed.add(line.strip().split(" ", 2)[0]));
+            lines.stream()
+                    .filter(line -> !line.startsWith("   "))
+                    .forEach(line -> listed.add(line.strip().split(" ", 2)[0]));
         }
         assertThat(listed)
                 .containsExactlyInAnyOrderElementsOf(TREE.getSubcommands().values().stream()

@@ -167,7 +167,7 @@ class IdentityCommandsTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void printsWhatItDidLastTime(Case golden) throws IOException {
+    void outputMatchesTheGoldenFile(Case golden) throws IOException {
         try (StubApi api = new StubApi()) {
             golden.setup().accept(api);
             Invocation done =
@@ -206,7 +206,7 @@ class IdentityCommandsTest {
     }
 
     @Test
-    void quotasThatAreNotNamedStay() throws IOException {
+    void settingAQuotaPreservesTheOthers() throws IOException {
         try (StubApi api = new StubApi()) {
             api.on("GET " + O + "/quotas", QUOTA).on("PUT " + O + "/quotas", applied(QUOTA));
 

@@ -77,25 +77,28 @@ final class InstanceGoldens extends GoldenCases {
                         problem(409, "instance_not_running", "the instance is stopped", "vt instances list")));
         both(
                 "endpoints-list",
-                "endpoints list",
+                "routes endpoints list",
                 api -> api.on("GET " + E + "/endpoints", page(Fixtures.endpoint("pending", "no_ready_backend"))));
         both(
                 "endpoints-describe-unproven",
-                "endpoints describe shop.example.com",
+                "routes endpoints describe shop.example.com",
                 api -> api.on("GET " + E + "/endpoints", page(Fixtures.unproven())));
-        both("endpoints-list-empty", "endpoints list", api -> api.on("GET " + E + "/endpoints", page()));
+        both("endpoints-list-empty", "routes endpoints list", api -> api.on("GET " + E + "/endpoints", page()));
         both(
                 "endpoints-describe",
-                "endpoints describe shop.example.com",
+                "routes endpoints describe shop.example.com",
                 api -> api.on("GET " + E + "/endpoints", page(Fixtures.endpoint("serving", ""))));
         both(
                 "exec-sessions-list",
-                "exec-sessions list",
+                "instances sessions list",
                 api -> api.on("GET " + O + "/exec-sessions", page(Fixtures.execSession("ended"))));
-        both("exec-sessions-list-empty", "exec-sessions list", api -> api.on("GET " + O + "/exec-sessions", page()));
+        both(
+                "exec-sessions-list-empty",
+                "instances sessions list",
+                api -> api.on("GET " + O + "/exec-sessions", page()));
         both(
                 "exec-sessions-describe",
-                "exec-sessions describe " + EXEC,
+                "instances sessions describe " + EXEC,
                 api -> api.on("GET " + O + "/exec-sessions/" + EXEC, Fixtures.execSession("ended")));
         both(
                 "exec-revoke",

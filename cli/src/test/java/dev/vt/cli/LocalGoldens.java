@@ -17,6 +17,8 @@ final class LocalGoldens extends GoldenCases {
     private void local() {
         both("version", "version");
         text("help", "--help");
+        text("help-all", "help --all");
+        text("help-vms", "help vms");
         text("help-deploy", "deploy --help");
         text("help-orgs", "orgs --help");
         text("completion-bash", "completion bash");
@@ -28,22 +30,22 @@ final class LocalGoldens extends GoldenCases {
         text("manifest-show-env", "manifest show --env prod");
         text("manifest-fmt-check", "manifest fmt --check --manifest unformatted.toml");
         text("manifest-fmt", "manifest fmt --manifest unformatted.toml");
-        both("starters-list", "starters list");
-        text("starters-show", "starters show worker");
-        both("starters-unknown", "starters show wbe");
+        both("starters-list", "manifest starters list");
+        text("starters-show", "manifest starters describe worker");
+        both("starters-unknown", "manifest starters describe wbe");
         both("context-list", "context list");
         text("context-create", "context create staging --server https://vt.example.com --org acme");
         both("context-show", "context show");
         text("context-use", "context use work");
         both("context-unknown", "context use nosuch");
         text("context-delete", "context delete work");
-        both("settings-list", "settings list");
-        both("settings-get", "settings get org");
-        both("settings-get-unset", "settings get env");
-        text("settings-set", "settings set app shop");
-        text("settings-set-same", "settings set org acme");
-        both("settings-unknown", "settings get orgg");
-        text("settings-path", "settings path");
+        both("settings-list", "context settings list");
+        both("settings-get", "context settings get org");
+        both("settings-get-unset", "context settings get env");
+        text("settings-set", "context settings set app shop");
+        text("settings-set-same", "context settings set org acme");
+        both("settings-unknown", "context settings get orgg");
+        text("settings-path", "context settings path");
         both(
                 "auth-status",
                 "auth status",

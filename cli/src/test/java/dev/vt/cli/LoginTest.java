@@ -89,7 +89,7 @@ class LoginTest {
     }
 
     @Test
-    void theApprovalPageIsPrintedAndTheTokensAreKeptPrivatelyC13() throws IOException {
+    void loginPrintsTheApprovalUrlAndStoresTokensInAPrivateFile() throws IOException {
         Invocation done = vt(NOW, "auth", "login", "--no-browser");
 
         assertThat(done.exit()).as(done.err()).isZero();
@@ -125,7 +125,7 @@ class LoginTest {
     }
 
     @Test
-    void withoutATerminalNothingIsWaitedFor() {
+    void loginDoesNotWaitWithoutATerminal() {
         Invocation done = vt(NOW, "auth", "login");
 
         assertThat(done.exit()).isEqualTo(2);
@@ -133,7 +133,7 @@ class LoginTest {
     }
 
     @Test
-    void aTokenIsRenewedAMinuteBeforeItEnds() throws IOException {
+    void aTokenIsRefreshedAMinuteBeforeItExpires() throws IOException {
         vt(NOW, "auth", "login", "--no-browser");
         api.on("POST /v1/auth/refresh", pair("two", "2030-01-02T03:33:30Z"));
 
@@ -147,7 +147,7 @@ class LoginTest {
     }
 
     @Test
-    void aRenewalThatGotNoAnswerIsRepeatedWithTheSameNonceA19() throws IOException {
+    void anUnansweredRefreshIsRetriedWithTheSameNonce() throws IOException {
         vt(NOW, "auth", "login", "--no-browser");
         api.on("POST /v1/auth/refresh", 500, Fixtures.problem(500, "internal", "a defect", ""));
         vt("2030-01-02T03:18:30Z", "auth", "status");
@@ -162,7 +162,7 @@ class LoginTest {
     }
 
     @Test
-    void aRevokedSignInSaysWhatToDo() {
+    void aRevokedSessionFailsWithAFix() {
         vt(NOW, "auth", "login", "--no-browser");
         api.on("POST /v1/auth/refresh", 401, Fixtures.problem(401, "token_revoked", "the sign-in was revoked", ""));
 
@@ -173,7 +173,7 @@ class LoginTest {
     }
 
     @Test
-    void logoutTellsTheServer() throws IOException {
+    void logoutRevokesTheSessionOnTheServer() throws IOException {
         vt(NOW, "auth", "login", "--no-browser");
         api.on("POST /v1/auth/revoke", "{\"revoked\":true}");
 
@@ -185,7 +185,7 @@ class LoginTest {
     }
 
     @Test
-    void aClientSignsInOnceAQuarterOfAnHourC12() {
+    void aServicePrincipalReusesItsTokenUntilItExpires() {
         api.on(
                 "POST /v1/auth/token",
                 "{\"access_token\":\"vt_at_canary_client\",\"token_type\":\"Bearer\",\"expires_in\":900,"
@@ -202,7 +202,7 @@ class LoginTest {
     }
 
     @Test
-    void aTokenOfTheEnvironmentComesFirst() {
+    void theTokenVariableTakesPrecedence() {
         vt(Map.of("VT_TOKEN", "vt_pat_canary", "VT_CLIENT_ID", "cid_1"), Instant.parse(NOW), "auth", "status");
 
         assertThat(api.calls()).isEqualTo(List.of("GET /v1/auth/whoami"));

@@ -24,11 +24,11 @@ final class NetworkGoldens extends GoldenCases {
         Consumer<StubApi> one = api -> api.on("GET /v1/networks", page(Fixtures.network(member)))
                 .on("GET " + item, Fixtures.network(member))
                 .on("GET /v1/vms", page(Fixtures.vm("stopped")));
-        both("networks-list", "networks list", one);
-        both("networks-describe", "networks describe lan --events 0", one);
+        both("networks-list", "vms networks list", one);
+        both("networks-describe", "vms networks describe lan --events 0", one);
         both(
                 "networks-create",
-                "networks create lan --cidr4 10.9.0.0/24",
+                "vms networks create lan --cidr4 10.9.0.0/24",
                 api -> api.on(
                         "POST /v1/networks",
                         201,
@@ -40,13 +40,13 @@ final class NetworkGoldens extends GoldenCases {
                                 "network=" + Fixtures.NETWORK)));
         both(
                 "networks-update",
-                "networks update lan --name wan --span node --mtu 9000",
+                "vms networks update lan --name wan --span node --mtu 9000",
                 one.andThen(api -> changed(
                         api, "PATCH " + item, "networks.update", Fixtures.network(""), "network=" + Fixtures.NETWORK)));
-        both("networks-update-of-nothing", "networks update lan", one);
+        both("networks-update-of-nothing", "vms networks update lan", one);
         both(
                 "networks-join",
-                "networks join lan db --ipv4 10.9.0.1",
+                "vms networks join lan db --ipv4 10.9.0.1",
                 one.andThen(api -> changed(
                         api,
                         "POST " + item + "/vms",
@@ -55,7 +55,7 @@ final class NetworkGoldens extends GoldenCases {
                         "network=" + Fixtures.NETWORK)));
         both(
                 "networks-leave",
-                "networks leave lan db",
+                "vms networks leave lan db",
                 one.andThen(api -> changed(
                         api,
                         "DELETE " + item + "/vms/" + VM,
@@ -64,24 +64,24 @@ final class NetworkGoldens extends GoldenCases {
                         "network=" + Fixtures.NETWORK)));
         both(
                 "networks-delete-used",
-                "networks delete lan --yes",
+                "vms networks delete lan --yes",
                 one.andThen(api -> api.on(
                         "DELETE " + item,
                         409,
-                        problem(409, "network_in_use", "VMs are in the network: 1", "vt networks leave lan VM"))));
+                        problem(409, "network_in_use", "VMs are in the network: 1", "vt vms networks leave lan VM"))));
     }
 
     private void openings() {
         Consumer<StubApi> one = api -> api.on("GET " + E + "/network-policies", page(Fixtures.networkPolicy()))
                 .on("GET " + O + "/network-policies/" + Fixtures.POLICY, Fixtures.networkPolicy());
-        both("network-policies-list", "network-policies list", one);
+        both("network-policies-list", "envs network-policies list", one);
         both(
                 "network-policies-list-empty",
-                "network-policies list",
+                "envs network-policies list",
                 api -> api.on("GET " + E + "/network-policies", page()));
         both(
                 "network-policies-create",
-                "network-policies create --from prod --port 5432",
+                "envs network-policies create --from prod --port 5432",
                 api -> api.on(
                         "POST " + E + "/network-policies",
                         201,
@@ -94,7 +94,7 @@ final class NetworkGoldens extends GoldenCases {
                                 "network_policy=" + Fixtures.POLICY)));
         both(
                 "network-policies-delete",
-                "network-policies delete " + Fixtures.POLICY + " --yes",
+                "envs network-policies delete " + Fixtures.POLICY + " --yes",
                 one.andThen(api -> api.on(
                         "DELETE " + O + "/network-policies/" + Fixtures.POLICY,
                         mutation(
@@ -106,12 +106,12 @@ final class NetworkGoldens extends GoldenCases {
         String rule = "{\"cidr\":\"2001:db8::/32\",\"port\":443}";
         both(
                 "egress-show",
-                "egress show",
+                "envs egress show",
                 api -> api.on(
                         "GET " + E + "/egress", Fixtures.egress("list", rule, "{\"mode\":\"none\",\"rules\":[]}")));
         both(
                 "egress-set",
-                "egress set list --allow [2001:db8::/32]:443",
+                "envs egress set list --allow [2001:db8::/32]:443",
                 api -> api.on(
                         "PUT " + E + "/egress",
                         mutation(
@@ -124,11 +124,11 @@ final class NetworkGoldens extends GoldenCases {
         String ipv4List = "{\"mode\":\"list\",\"rules\":[" + ipv4Rule + "]}";
         text(
                 "egress-show-ipv4",
-                "egress show",
+                "envs egress show",
                 api -> api.on("GET " + E + "/egress", Fixtures.egress("list", ipv4Rule, ipv4List)));
         text(
                 "egress-set-ipv4",
-                "egress set list --allow 192.0.2.0/24:443",
+                "envs egress set list --allow 192.0.2.0/24:443",
                 api -> api.on(
                         "PUT " + E + "/egress",
                         mutation(
@@ -137,18 +137,18 @@ final class NetworkGoldens extends GoldenCases {
                                 Fixtures.egress("list", ipv4Rule, ipv4List),
                                 NONE,
                                 "env=" + Fixtures.ENV)));
-        text("egress-set-misuse", "egress set list --allow 2001:db8::1");
-        both("ipv4-status", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Fixtures.ipv4(true)));
-        text("ipv4-status-off", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Fixtures.ipv4(false)));
+        text("egress-set-misuse", "envs egress set list --allow 2001:db8::1");
+        both("ipv4-status", "envs ipv4 status", api -> api.on("GET " + E + "/ipv4", Fixtures.ipv4(true)));
+        text("ipv4-status-off", "envs ipv4 status", api -> api.on("GET " + E + "/ipv4", Fixtures.ipv4(false)));
         both(
                 "ipv4-enable",
-                "ipv4 enable",
+                "envs ipv4 enable",
                 api -> api.on(
                         "PUT " + E + "/ipv4",
                         mutation("ipv4.enable", "applied", Fixtures.ipv4(true), NONE, "env=" + Fixtures.ENV)));
         both(
                 "ipv4-enable-exhausted",
-                "ipv4 enable",
+                "envs ipv4 enable",
                 api -> api.on(
                         "PUT " + E + "/ipv4",
                         409,
@@ -159,7 +159,7 @@ final class NetworkGoldens extends GoldenCases {
                                 "ask an operator to add addresses to network.ipv4_pool")));
         both(
                 "ipv4-disable",
-                "ipv4 disable --yes",
+                "envs ipv4 disable --yes",
                 api -> api.on(
                         "DELETE " + E + "/ipv4",
                         mutation("ipv4.disable", "applied", Fixtures.ipv4(false), NONE, "env=" + Fixtures.ENV)));

@@ -6,7 +6,7 @@ final class OverviewGoldens extends GoldenCases {
             {"id":"dep_01k9ejze95es8r65rzyjka792g","kind":"deploy","action":"rollback","status":"running","created_at":"2030-01-02T03:00:00Z",
              "target":{"kind":"env","name":"shop/prod","org":"acme","project":"web","app":"shop","env":"prod"},"command":"vt deploys list"},
             {"id":"mov_01k9ejze95es8r65rzyjka792h","kind":"move","action":"move","status":"running","detail":"copying","created_at":"2030-01-02T03:01:00Z",
-             "target":{"kind":"volume","name":"data","org":"acme"},"command":"vt moves list"}""";
+             "target":{"kind":"volume","name":"data","org":"acme"},"command":"vt volumes moves list"}""";
     private static final String PROBLEM = """
             {"severity":"error","code":"vm_not_scheduled","target":{"kind":"vm","name":"db"},"summary":"VM db cannot be placed on a node",
              "detail":"no node has 2 GiB of free memory","fix":"vt vms describe db"}""";

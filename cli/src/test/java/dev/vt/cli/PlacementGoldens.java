@@ -24,7 +24,7 @@ final class PlacementGoldens extends GoldenCases {
             {"vm_id":"%s","vm_name":"db","from_node_id":"%s","to_node_id":"%s","cause":"better_score","gain_percent":22}""".formatted(VM, NODE, OTHER);
     private static final String BLOCKED = """
             {"kind":"vm","id":"%s","name":"db","running":true,"progress":"blocked","reason_code":"has_snapshots",
-             "detail":"a VM with snapshots cannot be migrated","fix":"delete them: vt vms snapshots db"}""".formatted(VM);
+             "detail":"a VM with snapshots cannot be migrated","fix":"delete them: vt vms snapshots list db"}""".formatted(VM);
 
     static String drainStatus(String workloads) {
         return "{\"node_id\":\"" + NODE + "\",\"draining\":true,\"forced\":false,\"workloads\":[" + workloads + "]}";
@@ -38,17 +38,17 @@ final class PlacementGoldens extends GoldenCases {
     @Override
     void define() {
         Consumer<StubApi> policies = api -> api.on("GET " + POLICIES, page(POLICY));
-        both("policies-list", "policies list", policies);
+        both("policies-list", "placement policies list", policies);
         // The harness splits a command at spaces, so tabs separate the words of a rule.
         text(
                 "policies-create",
-                "policies create apart --max-per-node 2 --rule forbid\tvm_labels\trole=db --rule prefer\tzone\tnode_labels\tdisk=ssd,!old\tweight=80",
+                "placement policies create apart --max-per-node 2 --rule forbid\tvm_labels\trole=db --rule prefer\tzone\tnode_labels\tdisk=ssd,!old\tweight=80",
                 api -> changed(
                         api, "POST " + POLICIES, "placement_policies.create", POLICY, "placement_policy=" + POLICY_ID));
-        text("policies-create-bad-rule", "policies create apart --rule role=db", api -> {});
+        text("policies-create-bad-rule", "placement policies create apart --rule role=db", api -> {});
         text(
                 "policies-update",
-                "policies update apart --max-per-node 0 --no-rules",
+                "placement policies update apart --max-per-node 0 --no-rules",
                 policies.andThen(api ->
                         changed(api, "PATCH " + POLICIES + "/" + POLICY_ID, "placement_policies.update", POLICY)));
         both(
@@ -58,14 +58,17 @@ final class PlacementGoldens extends GoldenCases {
                         .on("GET /v1/placement/explain/vms/" + VM, EXPLANATION));
         text("placement-explain-no-kind", "placement explain db", api -> {});
         Consumer<StubApi> nodes = api -> api.on("GET /v1/nodes", page(Fixtures.node("active")));
-        both("rebalance-plan", "rebalance plan", nodes.andThen(api -> api.on("GET /v1/rebalance/plan", plan(MOVE))));
+        both(
+                "rebalance-plan",
+                "placement rebalance plan",
+                nodes.andThen(api -> api.on("GET /v1/rebalance/plan", plan(MOVE))));
         text(
                 "rebalance-plan-resting",
-                "rebalance plan",
+                "placement rebalance plan",
                 api -> api.on("GET /v1/rebalance/plan", plan("").replace("\"resting_vms\":0", "\"resting_vms\":3")));
         text(
                 "rebalance-run-nothing",
-                "rebalance run --wait",
+                "placement rebalance run --wait",
                 api -> changed(
                         api.on("GET /v1/rebalance/plan", plan("")),
                         "POST /v1/rebalance/run",

@@ -99,7 +99,7 @@ class SecretInputTest {
     }
 
     @Test
-    void aFileIsKeptAndItsNewlineIsPointedOut() {
+    void aFileIsSentUnchangedWithANoteAboutItsNewline() {
         assertSends("secrets set A=@.env", "", "TOKEN=x\n");
         assertThat(output.toString(UTF_8)).contains("warning: the value of A ends with the file's newline");
     }
@@ -120,7 +120,7 @@ class SecretInputTest {
     }
 
     @Test
-    void aTerminalIsAskedBeforeAnImportRemovesKeys() {
+    void importPromptsBeforeRemovingKeys() {
         assertThat(run(TERMINAL, "no\n", "secrets import .env")).isEqualTo(2);
         assertThat(output.toString(UTF_8)).contains("The file does not have DATABASE_URL.");
         assertThat(api.calls()).noneMatch(call -> call.startsWith("PUT"));

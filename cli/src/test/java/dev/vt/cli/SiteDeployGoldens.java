@@ -69,14 +69,16 @@ final class SiteDeployGoldens extends GoldenCases {
 
         text(
                 "sites-updates",
-                "sites updates shop",
+                "sites updates list shop",
                 api -> shop(api).on("GET " + ENV + "/updates", "{\"items\":[" + AKISMET + "]}"));
-        text("sites-update-no-selection", "sites update shop");
-        text("sites-update-nothing", "sites update shop --core --wait", finishes("update", "env_update", "{}"));
-        text("sites-update-reverted", "sites update shop --all --wait", finishes("update", "env_update", """
+        text("sites-update-no-selection", "sites updates apply shop");
+        text("sites-update-nothing", "sites updates apply shop --core --wait", finishes("update", "env_update", "{}"));
+        text(
+                "sites-update-reverted",
+                "sites updates apply shop --all --wait",
+                finishes("update", "env_update", """
                 {"updated":[%s],"reverted":[{"update":{"kind":"plugin","name":"gallery","version":"1.0","new_version":"2.0"},\
-                "reason":"home page: HTTP status 500"}]}""".formatted(
-                        AKISMET)));
+                "reason":"home page: HTTP status 500"}]}""".formatted(AKISMET)));
 
         Consumer<StubApi> releases = api -> shop(api)
                 .on(

@@ -84,17 +84,17 @@ final class SiteGoldens extends GoldenCases {
         String item = O + "/site-hosts/" + HOST;
         text(
                 "site-hosts-add",
-                "site-hosts add web1 --address 192.0.2.10",
+                "sites hosts add web1 --address 192.0.2.10",
                 api -> changed(api, "POST " + O + "/site-hosts", "site_hosts.create", host("")));
-        text("site-hosts-add-no-address", "site-hosts add web1");
+        text("site-hosts-add-no-address", "sites hosts add web1");
         text(
                 "site-hosts-check",
-                "site-hosts check web1",
+                "sites hosts check web1",
                 api -> changed(shop(api), "POST " + item + "/check", "site_hosts.check", host("""
-                {"code":"not_provisioned","message":"the host is not provisioned","fix":"vt site-hosts provision web1 --wait"}""")));
+                {"code":"not_provisioned","message":"the host is not provisioned","fix":"vt sites hosts provision web1 --wait"}""")));
         text(
                 "site-hosts-provision",
-                "site-hosts provision web1 --wait",
+                "sites hosts provision web1 --wait",
                 api -> queues(
                         api,
                         "POST " + item + "/provision",
@@ -114,8 +114,8 @@ final class SiteGoldens extends GoldenCases {
                 "sites create shop --wait",
                 api -> queues(api, create, "sites.create", site("creating"), job("site_create", "failed", DISK_FULL)));
         text("sites-list", "sites list", SiteGoldens::shop);
-        text("sites-get", "sites get shop", SiteGoldens::shop);
-        text("sites-get-unknown-env", "sites get shop/test", SiteGoldens::shop);
+        text("sites-get", "sites describe shop", SiteGoldens::shop);
+        text("sites-get-unknown-env", "sites describe shop/test", SiteGoldens::shop);
         text(
                 "sites-configure",
                 "sites configure shop/staging --php-memory 512 --mail on --health-path /cart/ --wait",
@@ -146,16 +146,16 @@ final class SiteGoldens extends GoldenCases {
         String failed = job("site_create", "failed", DISK_FULL);
         text(
                 "jobs-list",
-                "jobs list --site shop --status failed",
+                "sites jobs list --site shop --status failed",
                 api -> shop(api).on("GET " + O + "/jobs", page(failed)));
         text(
                 "jobs-get",
-                "jobs get " + JOB,
+                "sites jobs describe " + JOB,
                 api -> api.on("GET " + JOB_PATH, failed).on("GET " + JOB_PATH + "/timeline", """
                 {"tasks":[{"attempt":1,"name":"Install WordPress","status":"failed","started_at":"2030-01-02T03:04:05Z","finished_at":"2030-01-02T03:04:09.5Z"}]}"""));
         text(
                 "jobs-cancel",
-                "jobs cancel " + JOB + " --wait",
+                "sites jobs cancel " + JOB + " --wait",
                 api -> queues(
                                 api,
                                 "POST " + JOB_PATH + "/cancel",

@@ -107,7 +107,7 @@ class TerminalTest {
 
     /** The port is bound before the session is created, so a failure leaves no unused session. */
     @Test
-    void aPortThatIsInUseIsSaidWithAWayOut() throws IOException {
+    void aPortInUseIsReportedWithAFix() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             int port = taken.getLocalPort();
             assertThat(run(ALL, out, "", "port-forward inst_00000000000000000000000001 " + port + ":5432"))
@@ -117,7 +117,7 @@ class TerminalTest {
     }
 
     @Test
-    void deletingAsksForTheName() {
+    void deletePromptsForTheName() {
         deletable();
         assertThat(run(ALL, out, "prod\n", "envs delete prod")).isZero();
         assertThat(err()).contains("Type 'prod' to delete env prod: ");
@@ -125,7 +125,7 @@ class TerminalTest {
     }
 
     @Test
-    void anotherNameChangesNothing() {
+    void aWrongNameCancelsTheDeletion() {
         deletable();
         assertThat(run(ALL, out, "staging\n", "envs delete prod")).isEqualTo(2);
         assertThat(err()).contains("not confirmed; nothing was changed (confirmation_required)");
@@ -133,7 +133,7 @@ class TerminalTest {
     }
 
     @Test
-    void noInputNeverAsks() {
+    void noInputNeverPrompts() {
         deletable();
         assertThat(run(ALL, out, "prod\n", "envs delete prod --no-input")).isEqualTo(2);
         assertThat(err()).doesNotContain("Type 'prod'");
@@ -182,7 +182,7 @@ class TerminalTest {
 
     /** The deploy continues: no cancellation is sent, and the receipt shows how to resume waiting. */
     @Test
-    void ctrlCEndsTheWaitingAndNotTheDeploy() throws Exception {
+    void ctrlCStopsWaitingWithoutCancellingTheDeploy() throws Exception {
         deployable();
         CompletableFuture<Integer> running =
                 CompletableFuture.supplyAsync(() -> run(Shell.Terminals.NONE, out, "", "deploy --wait"));
@@ -201,7 +201,7 @@ class TerminalTest {
     }
 
     @Test
-    void ctrlCEndsATailWithZero() throws Exception {
+    void ctrlCExitsATailWithCodeZero() throws Exception {
         api.on("GET " + E + "/logs/stream", Fixtures.log("hello") + "\n");
         CompletableFuture<Integer> running =
                 CompletableFuture.supplyAsync(() -> run(Shell.Terminals.NONE, out, "", "logs tail"));
@@ -213,7 +213,7 @@ class TerminalTest {
     }
 
     @Test
-    void aTailGoesOnFromItsCursorAndMarksLosses() throws Exception {
+    void aTailResumesFromItsCursorAndMarksGaps() throws Exception {
         String first = Fixtures.log("one").replaceFirst("}$", ",\"cursor\":\"c1\"}") + "\n";
         String gap = "{\"type\":\"gap\",\"ts\":\"2030-01-02T03:04:05Z\",\"count\":12,\"cursor\":\"c2\"}\n";
         String second = """
@@ -237,7 +237,7 @@ class TerminalTest {
     }
 
     @Test
-    void theBlockIsDrawnAgainAndCutToTheTerminal() {
+    void progressIsRedrawnAndTruncatedToTheTerminalWidth() {
         deployable();
         api.then(
                 "GET /v1/orgs/" + Fixtures.ORG + "/deploys/" + Fixtures.DEPLOY_2,
@@ -253,7 +253,7 @@ class TerminalTest {
     }
 
     @Test
-    void tablesAreCutOnATerminalButIdsAreNot() {
+    void tablesAreTruncatedOnATerminalExceptForIds() {
         assertThat(run(new Shell.Terminals(false, true, false, 60), out, "", "orgs list"))
                 .isZero();
         assertThat(out()).contains(Fixtures.ORG);
@@ -261,7 +261,7 @@ class TerminalTest {
     }
 
     @Test
-    void aClosedPipeEndsWithZero() {
+    void aClosedPipeExitsWithCodeZero() {
         OutputStream closed = new OutputStream() {
             @Override
             public void write(int b) throws IOException {
@@ -287,7 +287,7 @@ class TerminalTest {
     }
 
     @Test
-    void aPauseEndsAtOnceWithCtrlC() {
+    void ctrlCInterruptsAPauseImmediately() {
         interrupts.raise();
         assertThat(interrupts.pause(Duration.ofHours(1))).isFalse();
     }

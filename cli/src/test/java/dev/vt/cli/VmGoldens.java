@@ -121,6 +121,11 @@ final class VmGoldens extends GoldenCases {
                         .on("GET /v1/nodes/" + Fixtures.NODE + "/impact", """
                         {"node_id":"%s","volumes":[],"vms":[{"vm_id":"%s","name":"db","status":"unknown","ha_state":"fence_pending",
                         "size_bytes":1024,"last_backup_id":"vbk_1","last_backup_at":"2030-01-02T00:34:05Z","loss_seconds":240}]}""".formatted(Fixtures.NODE, VM)));
+        both(
+                "vms-resize",
+                "vms resize db --cpu 2 --memory 4Gi",
+                one.andThen(api -> changed(api, "PATCH " + item, "vms.update", stopped, "vm=" + VM)));
+        text("vms-resize-nothing", "vms resize db", one);
         both("vms-update-nothing", "vms update db", one);
         both(
                 "vms-stop",
@@ -168,10 +173,10 @@ final class VmGoldens extends GoldenCases {
                 .on("GET /v1/templates/" + TEMPLATE, Fixtures.template())
                 .on("GET /v1/operations", page(Fixtures.operation("running")))
                 .on("GET /v1/operations/" + OPERATION, Fixtures.operation("succeeded")));
-        both("vms-snapshots", "vms snapshots db", one);
+        both("vms-snapshots", "vms snapshots list db", one);
         both(
                 "vms-snapshot",
-                "vms snapshot db --note before-18",
+                "vms snapshots create db --note before-18",
                 one.andThen(api -> changed(
                         api,
                         "POST " + item + "/snapshots",
@@ -182,7 +187,7 @@ final class VmGoldens extends GoldenCases {
                         operation)));
         both(
                 "vms-snapshot-busy",
-                "vms snapshot db",
+                "vms snapshots create db",
                 one.andThen(api -> api.on(
                         "POST " + item + "/snapshots",
                         409,
@@ -193,12 +198,12 @@ final class VmGoldens extends GoldenCases {
                                 "wait for it: vt wait operation " + OPERATION))));
         both(
                 "vms-delete-snapshot",
-                "vms delete-snapshot db " + SNAPSHOT + " --yes",
+                "vms snapshots delete db " + SNAPSHOT + " --yes",
                 one.andThen(api -> changed(
                         api, "DELETE " + item + "/snapshots/" + SNAPSHOT, "vm_snapshots.delete", "null", "vm=" + VM)));
         both(
                 "vms-revert",
-                "vms revert db --yes",
+                "vms snapshots revert db --yes",
                 one.andThen(api -> changed(
                         api, "POST " + item + "/revert", "vms.revert", Fixtures.vm("stopped"), "vm=" + VM, operation)));
         both(
@@ -223,10 +228,10 @@ final class VmGoldens extends GoldenCases {
                         .on(
                                 "POST " + item + "/migrate",
                                 mutation("vms.migrate", "unchanged", Fixtures.vm("stopped"), NONE, "vm=" + VM))));
-        both("templates-list", "templates list", one);
+        both("templates-list", "vms templates list", one);
         both(
                 "templates-create",
-                "templates create golden --from db",
+                "vms templates create golden --from db",
                 one.andThen(api -> changed(
                         api,
                         "POST /v1/templates",
@@ -236,7 +241,7 @@ final class VmGoldens extends GoldenCases {
                         operation)));
         both(
                 "templates-update",
-                "templates update golden --protect",
+                "vms templates update golden --protect",
                 one.andThen(api -> changed(
                         api,
                         "PATCH /v1/templates/" + TEMPLATE,
@@ -249,10 +254,10 @@ final class VmGoldens extends GoldenCases {
                 one.andThen(api ->
                         changed(api, "POST /v1/vms", "vms.create", Fixtures.vm("creating"), "vm=" + VM, operation)));
         both("vms-create-of-nothing", "vms create web", one);
-        both("operations-list", "operations list", one);
+        both("operations-list", "vms operations list", one);
         both(
                 "operations-cancel",
-                "operations cancel " + OPERATION,
+                "vms operations cancel " + OPERATION,
                 one.andThen(api -> changed(
                         api,
                         "POST /v1/operations/" + OPERATION + "/cancel",

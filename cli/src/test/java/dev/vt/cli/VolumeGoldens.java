@@ -185,11 +185,11 @@ final class VolumeGoldens extends GoldenCases {
                                 Fixtures.volume("creating", Fixtures.attachment()),
                                 NONE,
                                 "volume=" + VOLUME))));
-        both("moves-list", "moves list", one);
-        text("moves-describe", "moves describe " + Fixtures.MOVE + " --events 0", one);
+        both("moves-list", "volumes moves list", one);
+        text("moves-describe", "volumes moves describe " + Fixtures.MOVE + " --events 0", one);
         both(
                 "moves-cancel",
-                "moves cancel " + Fixtures.MOVE,
+                "volumes moves cancel " + Fixtures.MOVE,
                 one.andThen(api -> api.on(
                         "POST " + O + "/moves/" + Fixtures.MOVE + "/cancel",
                         mutation(
@@ -210,7 +210,7 @@ final class VolumeGoldens extends GoldenCases {
     }
 
     private void volumeJobs() {
-        both("pools-list", "pools list", api -> api.on("GET /v1/pools", """
+        both("pools-list", "nodes pools list", api -> api.on("GET /v1/pools", """
                 {"items":[
                 {"node_id":"%1$s","node_name":"worker","name":"default","kind":"dir","method":"reflink","state":"filling","detail":null,
                  "capacity_bytes":500107862016,"allocated_bytes":429496729600,"free_bytes":81604378112},
@@ -233,12 +233,12 @@ final class VolumeGoldens extends GoldenCases {
                         .on("GET " + O + "/backups/" + BACKUP, Fixtures.backup())
                         .on("GET " + O + "/restores/" + RESTORE, Fixtures.restore())
                         .on("GET " + O + "/restores", page(Fixtures.restore()));
-        both("snapshots-list", "snapshots list --volume shop-prod-data", one);
-        both("snapshots-list-misuse", "snapshots list");
-        text("snapshots-describe", "snapshots describe " + SNAPSHOT + " --events 0", one);
+        both("snapshots-list", "volumes snapshots list --volume shop-prod-data", one);
+        both("snapshots-list-misuse", "volumes snapshots list");
+        text("snapshots-describe", "volumes snapshots describe " + SNAPSHOT + " --events 0", one);
         both(
                 "snapshots-create",
-                "snapshots create --volume shop-prod-data --note before-the-change",
+                "volumes snapshots create --volume shop-prod-data --note before-the-change",
                 one.andThen(api -> api.on(
                         "POST " + volume + "/snapshots",
                         202,
@@ -251,7 +251,7 @@ final class VolumeGoldens extends GoldenCases {
                                 "snapshot=" + SNAPSHOT))));
         both(
                 "snapshots-create-running",
-                "snapshots create --volume shop-prod-data",
+                "volumes snapshots create --volume shop-prod-data",
                 one.andThen(api -> api.on(
                         "POST " + volume + "/snapshots",
                         409,
@@ -262,7 +262,7 @@ final class VolumeGoldens extends GoldenCases {
                                 "wait until it has ended"))));
         both(
                 "snapshots-delete",
-                "snapshots delete " + SNAPSHOT + " --yes",
+                "volumes snapshots delete " + SNAPSHOT + " --yes",
                 one.andThen(api -> api.on(
                         "DELETE " + O + "/snapshots/" + SNAPSHOT,
                         mutation("snapshots.delete", "applied", "null", NONE, "snapshot=" + SNAPSHOT))));

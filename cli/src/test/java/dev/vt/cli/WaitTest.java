@@ -27,7 +27,7 @@ class WaitTest {
     }
 
     @Test
-    void aVmIsNotAwaitedByTheEventsOfTheEnvironmentInForce() throws IOException {
+    void waitingForAVmDoesNotFollowTheEventsOfTheCurrentEnvironment() throws IOException {
         try (StubApi api = new StubApi()) {
             String vm = "GET /v1/vms/" + Fixtures.VM;
             api.on(vm, Fixtures.vm("starting")).then(vm, 200, Fixtures.vm("running"));
@@ -36,7 +36,7 @@ class WaitTest {
     }
 
     @Test
-    void noEventFallsBetweenTheFirstLookAndTheStream() throws IOException {
+    void noEventIsMissedBetweenTheFirstReadAndTheStream() throws IOException {
         try (StubApi api = new StubApi()) {
             String env = "GET " + ORG + "/envs/" + Fixtures.ENV;
             api.on(env + "/instances", page())

@@ -39,8 +39,8 @@ class HintsTest {
     private static final String ATTACHED = VALUE + "+";
 
     private static final Pattern WORD = Pattern.compile("'[^']*'?|\\S+");
-    private static final Pattern TAKES_HINT =
-            Pattern.compile("(?s).*(withHint|withFix|Next|CliError\\.(of|usage)|Check\\.(fail|warn))");
+    private static final Pattern TAKES_HINT = Pattern.compile(
+            "(?s).*(withHint|withFix|Next|\\.hint|out\\.skip|CliError\\.(of|usage)|Check\\.(fail|warn))");
 
     @Test
     void everyCommandInTheSourcesParses() throws IOException {
@@ -65,6 +65,8 @@ class HintsTest {
     @CsvSource({
         "network-policys list,unknown command",
         "volumes lst,unknown command",
+        "builds the directory of vt.toml,unknown command",
+        "jobs get ID,it is now vt sites jobs describe ID",
         "volumes,needs a subcommand",
         "deploy --destructive,unknown flag",
         "nodes drain --force,needs more arguments",
@@ -85,6 +87,12 @@ class HintsTest {
                 .toList());
         if (words.getFirst().equals("help")) {
             return Optional.empty();
+        }
+        List<String> typed = List.copyOf(words);
+        List<String> current = CommandTree.withCurrentNames(typed);
+        // A single word in prose, as in "vt token", is not a command.
+        if (!current.equals(typed) && (pasted || typed.size() > 1)) {
+            return Optional.of("unknown command; it is now vt " + String.join(" ", current));
         }
         CommandLine command = CLIENT;
         Optional<Role> role = Role.of(words.getFirst());

@@ -39,7 +39,8 @@ class ReleasedInterfacesTest {
         List<String> missing = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             CommandLine command = root;
-            for (String word : line.replace(GLOBAL_FLAGS, globalFlags).split(" ")) {
+            for (String word : CommandTree.withCurrentNames(
+                    List.of(line.replace(GLOBAL_FLAGS, globalFlags).split(" ")))) {
                 if (word.startsWith("-")) {
                     if (!command.getCommandSpec().optionsMap().containsKey(word)) {
                         missing.add(word + " of: " + line);

@@ -117,7 +117,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
                 authorities,
                 request -> Enrollment.renew(servers.all(), authorities, request),
                 Clock.systemUTC(),
-                "vt tokens create --kind edge; vt edge enroll --data-dir " + dataDir);
+                "vt nodes tokens create --kind edge; vt edge enroll --data-dir " + dataDir);
         this.follower =
                 new TableFollower(identity, authorities, certificate, renewal, servers, applier, relay, http, VERSION);
         if (predecessor.isEmpty()) {

@@ -342,6 +342,7 @@ final class World {
             String block = "fd00:1:2:0:%x::/80".formatted(ordinal++);
             views.add(new NodeView(
                     node.id,
+                    node.id,
                     node.state,
                     node.health,
                     node.flapping,

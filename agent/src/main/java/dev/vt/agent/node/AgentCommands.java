@@ -154,7 +154,7 @@ public final class AgentCommands {
                 request -> Enrollment.renew(
                         Memberships.servers(options.dataDir(), options.servers()), authorities, request),
                 Clock.systemUTC(),
-                "vt tokens create --kind node; vt agent enroll --data-dir " + options.dataDir());
+                "vt nodes tokens create --kind node; vt agent enroll --data-dir " + options.dataDir());
         Agent agent = new Agent(
                 options,
                 identity,

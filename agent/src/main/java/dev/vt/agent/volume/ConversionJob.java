@@ -129,7 +129,7 @@ final class ConversionJob implements JobThread.Body {
     private JobResult lowSpace(long needed) {
         return failed(
                 "pool " + pool.name() + " needs " + Math.ceilDiv(needed, 1L << 20) + " MiB free for the copy and has "
-                        + (pool.facts().freeBytes() >> 20) + " MiB; free space on its disk (vt pools list)");
+                        + (pool.facts().freeBytes() >> 20) + " MiB; free space on its disk (vt nodes pools list)");
     }
 
     private JobResult damaged() {

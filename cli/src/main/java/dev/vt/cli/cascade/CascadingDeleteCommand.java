@@ -65,7 +65,7 @@ public final class CascadingDeleteCommand extends VtCommand {
                         session.target().label(),
                         response,
                         session.idempotencyKey(),
-                        List.of(new Receipt.Next("list", "vt " + type.plural() + " list")))
+                        List.of(new Receipt.Next("list", type.command() + " list")))
                 .print(session);
         return 0;
     }
@@ -79,8 +79,8 @@ public final class CascadingDeleteCommand extends VtCommand {
             if (!e.error().code().equals("has_children")) {
                 throw e;
             }
-            throw new CliException(withBlockers(session, item, e.error())
-                    .withFix("vt " + type.plural() + " delete " + id + " --cascade"));
+            throw new CliException(
+                    withBlockers(session, item, e.error()).withFix(type.command() + " delete " + id + " --cascade"));
         }
     }
 

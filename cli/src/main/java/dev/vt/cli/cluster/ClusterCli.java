@@ -6,7 +6,7 @@ import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
 
 /**
- * Registers {@code vt cluster}, {@code vt config}, {@code vt kernel}, and the client commands of {@code vt server}.
+ * Registers {@code vt cluster}, {@code vt config}, {@code vt cluster kernel}, and the client commands of {@code vt server}.
  */
 public final class ClusterCli implements CommandProvider {
     @Override
@@ -19,8 +19,11 @@ public final class ClusterCli implements CommandProvider {
         commands.in(HelpGroup.CLUSTER)
                 .addParent(
                         "config", "Manage the cluster configuration and its revisions", ClusterCli::addConfigCommands);
-        commands.in(HelpGroup.CLUSTER)
-                .addParent("kernel", "Select the kernel bundle that new guests boot", ClusterCli::addKernelCommands);
+        commands.extend(
+                "cluster",
+                cluster -> cluster.addParent(
+                        "kernel", "Select the kernel bundle that new guests boot", ClusterCli::addKernelCommands));
+        commands.movedTo("cluster kernel", "kernel");
         commands.extend("server", server -> {
             server.add("status", ServerCommands.Status::new);
             server.add("leave", ServerCommands.Leave::new);
@@ -63,8 +66,9 @@ public final class ClusterCli implements CommandProvider {
     }
 
     private static void addConfigCommands(CommandSet config) {
-        config.add("get", ConfigCommands.Get::new)
-                .example("Show what differs from a new cluster", "vt config get --set");
+        config.renamed("get", "show");
+        config.add("show", ConfigCommands.Show::new)
+                .example("Show what differs from a new cluster", "vt config show --set");
         config.add("set", ConfigCommands.Set::new)
                 .example("Change one key", "vt config set detection.suspect_after_seconds=20")
                 .example("Set a list", "vt config set 'logs.forwarders=[\"otel=https://otel.example.com/v1/logs\"]'")

@@ -34,8 +34,8 @@ final class ConfigCommands {
 
     private ConfigCommands() {}
 
-    @Command(name = "get", description = "Print the active configuration, including defaults")
-    static final class Get extends VtCommand {
+    @Command(name = "show", description = "Print the active configuration, including defaults")
+    static final class Show extends VtCommand {
         @Option(
                 names = "--set",
                 description = "Print only the keys that were set; all others follow the release's defaults")
@@ -111,7 +111,7 @@ final class ConfigCommands {
                     throw new CliException(CliError.usage(
                             "invalid_argument",
                             Text.safe(key.replaceFirst("(?s)=.*", "=...")) + " is not a configuration key",
-                            "to list the keys that are set: vt config get --set"));
+                            "to list the keys that are set: vt config show --set"));
                 }
             }
             Map<String, Object> body = new LinkedHashMap<>();
@@ -193,7 +193,7 @@ final class ConfigCommands {
             int dot = each.indexOf('.');
             if (dot < 1 || equals < dot + 2) {
                 throw new CliException(CliError.usage(
-                        "invalid_argument", "expected SECTION.KEY=VALUE", "to list the keys: vt config get"));
+                        "invalid_argument", "expected SECTION.KEY=VALUE", "to list the keys: vt config show"));
             }
             String section = each.substring(0, dot);
             Map<String, Object> members = new LinkedHashMap<>(new Doc(out.get(section)).members());
@@ -388,7 +388,7 @@ final class ConfigCommands {
     }
 
     private static CliError notJson(String file) {
-        return CliError.usage("malformed_body", file + " does not contain a JSON object", "vt config get");
+        return CliError.usage("malformed_body", file + " does not contain a JSON object", "vt config show");
     }
 
     private static void printAdvice(Session session, Doc holder) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code vt kernel}: selects the kernel bundle that new guests boot. It edits the configuration keys
+ * {@code vt cluster kernel}: selects the kernel bundle that new guests boot. It edits the configuration keys
  * {@code kernel.bundle} and {@code kernel.fallback}, and reads the bundle states that nodes report.
  */
 @SuppressWarnings("NullAway.Init")
@@ -147,7 +147,7 @@ final class KernelCommands {
                         "",
                         response,
                         session.idempotencyKey(),
-                        List.of(new Receipt.Next("list", "vt kernel list")))
+                        List.of(new Receipt.Next("list", "vt cluster kernel list")))
                 .print(session);
         return 0;
     }

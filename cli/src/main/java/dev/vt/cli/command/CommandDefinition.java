@@ -72,11 +72,11 @@ public final class CommandDefinition {
     }
 
     /** Runs the callbacks that declare the subcommands. */
-    public List<CommandDefinition> loadSubcommands() {
+    public CommandSet loadSubcommands() {
         CommandSet set = new CommandSet();
         for (Consumer<CommandSet> declare : subcommands) {
             declare.accept(set);
         }
-        return set.definitions();
+        return set;
     }
 }

@@ -16,6 +16,8 @@ public final class CommandRegistry {
     private final Map<HelpGroup, CommandSet> groups = new EnumMap<>(HelpGroup.class);
     private final List<Extension> extensions = new ArrayList<>();
 
+    private final CommandSet topLevel = new CommandSet();
+
     private CommandRegistry() {
         for (HelpGroup group : HelpGroup.values()) {
             groups.put(group, new CommandSet());
@@ -28,6 +30,7 @@ public final class CommandRegistry {
         for (CommandProvider provider : providers) {
             provider.register(registry);
         }
+        registry.groups.values().forEach(registry.topLevel::addAll);
         for (Extension extension : registry.extensions) {
             registry.find(extension.parent())
                     .orElseThrow(() -> new IllegalStateException("cannot extend unknown command " + extension.parent()))
@@ -46,6 +49,13 @@ public final class CommandRegistry {
         extensions.add(new Extension(parent, subcommands));
     }
 
+    /** Keeps released top-level names working for a command that is now called {@code current}, such as {@code sites jobs}. */
+    public void movedTo(String current, String... formerNames) {
+        for (String former : formerNames) {
+            topLevel.renamed(former, current);
+        }
+    }
+
     /** Returns the top-level commands of a help group, sorted by name. */
     public List<CommandDefinition> commands(HelpGroup group) {
         return in(group).definitions().stream()
@@ -55,13 +65,11 @@ public final class CommandRegistry {
 
     /** Finds a top-level command by name or alias. */
     public Optional<CommandDefinition> find(String word) {
-        for (CommandSet group : groups.values()) {
-            for (CommandDefinition definition : group.definitions()) {
-                if (definition.isNamed(word)) {
-                    return Optional.of(definition);
-                }
-            }
-        }
-        return Optional.empty();
+        return topLevel.find(word);
+    }
+
+    /** Returns all top-level commands. It is complete only after registration. */
+    public CommandSet topLevel() {
+        return topLevel;
     }
 }

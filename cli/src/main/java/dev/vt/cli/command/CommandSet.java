@@ -2,13 +2,21 @@ package dev.vt.cli.command;
 
 import dev.vt.cli.core.ShellCommand;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A list of sibling commands: the top-level commands of a help group, or the subcommands of a command. */
 public final class CommandSet {
     private final List<CommandDefinition> definitions = new ArrayList<>();
+
+    private final Map<String, List<String>> formerNames = new HashMap<>();
+    private @Nullable String fallback;
 
     CommandSet() {}
 
@@ -26,7 +34,43 @@ public final class CommandSet {
         return definition.summary(summary).subcommands(subcommands);
     }
 
-    List<CommandDefinition> definitions() {
-        return definitions;
+    /**
+     * Keeps a released name working, hidden from help and completion.
+     *
+     * @param current the words that replace it, such as {@code sites jobs} for {@code jobs}
+     */
+    public void renamed(String former, String current) {
+        formerNames.put(former, List.of(current.split(" ")));
+    }
+
+    /** For a parent that was released as a plain command: arguments that name no subcommand go to this one. */
+    public void fallBackTo(String subcommand) {
+        fallback = subcommand;
+    }
+
+    public List<CommandDefinition> definitions() {
+        return List.copyOf(definitions);
+    }
+
+    /** Finds a command by name or alias. */
+    public Optional<CommandDefinition> find(String word) {
+        return definitions.stream().filter(command -> command.isNamed(word)).findFirst();
+    }
+
+    public Set<String> formerNames() {
+        return Set.copyOf(formerNames.keySet());
+    }
+
+    Optional<List<String>> currentName(String former) {
+        return Optional.ofNullable(formerNames.get(former));
+    }
+
+    Optional<String> fallback() {
+        return Optional.ofNullable(fallback);
+    }
+
+    void addAll(CommandSet other) {
+        definitions.addAll(other.definitions);
+        formerNames.putAll(other.formerNames);
     }
 }

@@ -1,6 +1,6 @@
 package dev.vt.cli.command;
 
-/** A section of {@code vt --help}. Sections are printed in declaration order. */
+/** A section of {@code vt help --all}. Sections are printed in declaration order. */
 public enum HelpGroup {
     GET_STARTED("Get started"),
     DEPLOY("Deploy apps"),
@@ -10,7 +10,7 @@ public enum HelpGroup {
     STORAGE("Storage"),
     VMS("Standalone VMs"),
     SITES("WordPress sites"),
-    ACCESS("Access and quotas"),
+    ACCESS("Users and audit"),
     CLUSTER("Operate the cluster"),
     ROLES("Run on a cluster machine"),
     CLIENT("Client");

@@ -5,7 +5,7 @@ import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
 
-/** Registers {@code vt context} and {@code vt settings}. */
+/** Registers {@code vt context} and {@code vt context settings}. */
 public final class ContextCli implements CommandProvider {
     @Override
     public void register(CommandRegistry commands) {
@@ -14,11 +14,13 @@ public final class ContextCli implements CommandProvider {
                         "context",
                         "Manage contexts: saved defaults for server, org, app and environment",
                         ContextCli::addContextCommands);
-        commands.in(HelpGroup.CLIENT)
-                .addParent(
+        commands.extend(
+                "context",
+                context -> context.addParent(
                         "settings",
                         "Show and change the settings of the active context",
-                        ContextCli::addSettingsCommands);
+                        ContextCli::addSettingsCommands));
+        commands.movedTo("context settings", "settings");
     }
 
     private static void addContextCommands(CommandSet context) {
@@ -36,7 +38,7 @@ public final class ContextCli implements CommandProvider {
         settings.add("list", SettingsCommands.ListAll::new);
         settings.add("get", SettingsCommands.Get::new);
         settings.add("set", SettingsCommands.Put::new)
-                .example("Change the default environment", "vt settings set env staging");
+                .example("Change the default environment", "vt context settings set env staging");
         settings.add("path", SettingsCommands.ShowPath::new);
     }
 }

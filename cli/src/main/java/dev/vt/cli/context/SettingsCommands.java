@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt settings}: reads and changes individual fields of the active context. */
+/** {@code vt context settings}: reads and changes individual fields of the active context. */
 final class SettingsCommands {
     private static final List<String> KEYS = List.of("server", "org", "project", "app", "env", "ca_file");
     private static final String DEFAULT_CONTEXT = "default";
@@ -60,7 +60,7 @@ final class SettingsCommands {
             String value = session.context().get(requireKnown(key));
             if (value == null) {
                 throw new CliException(CliError.of(
-                        "not_found", 4, "not_found", key + " is not set", "vt settings set " + key + " VALUE"));
+                        "not_found", 4, "not_found", key + " is not set", "vt context settings set " + key + " VALUE"));
             }
             if (session.globals().isJson()) {
                 session.print("vt.settings/v1", "item", Map.of(key, value));

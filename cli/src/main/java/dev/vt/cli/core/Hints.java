@@ -12,17 +12,17 @@ import java.util.regex.Pattern;
  */
 public final class Hints {
     /** A command starts a hint or follows a colon. It ends at prose, at a shell operator, or at the remote command. */
-    private static final Pattern COMMAND =
-            Pattern.compile("(?:^|(?<=: ))vt ([a-z][a-z0-9-]*)(?:'[^']*'|[^'])*?(?=$|[,;] | \\(| -- | [|<>&])");
+    private static final Pattern COMMAND = Pattern.compile(
+            "(?:^|(?<=: ))vt ([a-z][a-z0-9-]*)(?:'[^']*'|[^'])*?(?=$|[,;] |(?<=[\\w'])[.:] | \\(| -- | [|<>&])");
 
     /** The roles have no global flags, and the other commands here do not use a server. */
-    private static final Set<String> LOCAL = Set.of(
-            "admin", "agent", "bench", "dev", "edge", "server", "setup", "context", "settings", "starters", "manifest");
+    private static final Set<String> LOCAL =
+            Set.of("admin", "agent", "bench", "dev", "edge", "server", "setup", "context", "manifest");
 
-    private static final Set<String> OF_CLUSTER = Set.of(
-            "auth", "login", "cluster", "config", "edges", "kernel", "nodes", "orgs", "pools", "tokens", "users");
-    private static final Set<String> OF_ORG =
-            Set.of("apps", "projects", "launch", "members", "quotas", "service-principals");
+    private static final Set<String> OF_CLUSTER =
+            Set.of("auth", "login", "cluster", "config", "edges", "nodes", "orgs", "users");
+    private static final Set<String> OF_ORG = Set.of("apps", "projects", "launch");
+    private static final Set<String> NESTED_IN_ORGS = Set.of("members", "quotas", "service-principals", "usage");
     private static final Set<String> READS_MANIFEST = Set.of("deploy", "apply", "plan", "diff", "manifest");
 
     private Hints() {}
@@ -43,14 +43,16 @@ public final class Hints {
 
     private static boolean applies(String flag, String command, List<String> words) {
         if (flag.equals("manifest")) {
-            return READS_MANIFEST.contains(command) && !words.contains("--release");
+            return READS_MANIFEST.contains(command) && !words.contains("--release") && !words.contains("starters");
         }
         if (LOCAL.contains(command) || words.contains("--help")) {
             return false;
         }
         return switch (flag) {
             case "context", "server" -> true;
-            case "org" -> !OF_CLUSTER.contains(command);
+            case "org" ->
+                !OF_CLUSTER.contains(command)
+                        || (command.equals("orgs") && words.size() > 2 && NESTED_IN_ORGS.contains(words.get(2)));
             default -> !OF_CLUSTER.contains(command) && !OF_ORG.contains(command);
         };
     }

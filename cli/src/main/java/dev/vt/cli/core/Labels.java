@@ -7,12 +7,16 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Translates the IDs of releases, nodes, users, projects and orgs to names for text output. Each collection is read at
+ * Translates the IDs of releases, nodes, VMs, volumes, users, projects and orgs to names for text output. Each collection is read at
  * most once. An ID stays as it is if the user may not read its name; only operators may list nodes, for example.
  */
 public final class Labels {
+    private static final Pattern NODE_ID = Pattern.compile("\\bnode_[0-9a-hjkmnp-tv-z]{26}\\b");
+
     private final Session session;
     private final Map<String, String> names = new HashMap<>();
     private final Set<String> read = new HashSet<>();
@@ -21,9 +25,18 @@ public final class Labels {
         this.session = session;
     }
 
-    /** Returns the name for an ID, and any other text unchanged. */
+    /**
+     * Returns the name for an ID. In any other text, only node IDs are replaced: the server uses them in messages that a
+     * tenant may read, and other IDs in a message may be what distinguishes two resources of the same name.
+     */
     public String of(String text) {
-        if (Target.isId(text) && !names.containsKey(text)) {
+        return Target.isId(text)
+                ? name(text)
+                : NODE_ID.matcher(text).replaceAll(id -> Matcher.quoteReplacement(name(id.group())));
+    }
+
+    private String name(String text) {
+        if (!names.containsKey(text)) {
             try {
                 load(text);
             } catch (CliException unreadable) {
@@ -39,10 +52,12 @@ public final class Labels {
     private void load(String id) {
         Target target = session.target();
         switch (id.substring(0, id.indexOf('_'))) {
-            case "node" -> list("/v1/nodes", node -> node.str("name"));
-            case "org" -> list("/v1/orgs", org -> org.str("name"));
-            case "prj" -> list(target.orgPath() + "/projects", project -> project.str("name"));
-            case "sp" -> list(target.orgPath() + "/service-principals", principal -> principal.str("name"));
+            case "node" -> list("/v1/nodes", Labels::nameOf);
+            case "vm" -> list("/v1/vms", Labels::nameOf);
+            case "vol" -> list(target.orgPath() + "/volumes", Labels::nameOf);
+            case "org" -> list("/v1/orgs", Labels::nameOf);
+            case "prj" -> list(target.orgPath() + "/projects", Labels::nameOf);
+            case "sp" -> list(target.orgPath() + "/service-principals", Labels::nameOf);
             case "usr" ->
                 list(target.hasOrg() ? target.orgPath() + "/members" : "/v1/users", user -> user.str("email"));
             case "rel" -> loadRelease(id);
@@ -58,6 +73,10 @@ public final class Labels {
         if (!names.containsKey(id)) {
             names.put(id, version(session.api().once().get(target.orgPath() + "/releases/" + id, "reading a release")));
         }
+    }
+
+    private static String nameOf(Doc resource) {
+        return resource.str("name");
     }
 
     private static String version(Doc release) {

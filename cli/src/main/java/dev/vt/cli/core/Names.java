@@ -8,7 +8,7 @@ public final class Names {
 
     private Names() {}
 
-    /** Returns the plural of a resource type, which is also the name of its command. */
+    /** Returns the plural of a resource type. */
     public static String plural(String type) {
         if (type.equals("ipam")) {
             return type;
@@ -16,6 +16,26 @@ public final class Names {
         return type.endsWith("cy")
                 ? type.substring(0, type.length() - 1) + "ies"
                 : type + (type.endsWith("s") ? "es" : "s");
+    }
+
+    /** Returns the command of a resource type without {@code vt}, such as {@code routes} or {@code vms disks}. */
+    public static String command(String type) {
+        return switch (type) {
+            case "site-host" -> "sites hosts";
+            case "site-env" -> "sites envs";
+            case "hostname-reservation" -> "routes reservations";
+            case "exec-session" -> "instances sessions";
+            case "job" -> "sites jobs";
+            case "policy" -> "placement policies";
+            case "endpoint" -> "routes endpoints";
+            case "network-policy" -> "envs network-policies";
+            case "token", "pool" -> "nodes " + plural(type);
+            case "orphan", "ipam" -> "cluster " + plural(type);
+            case "disk", "network", "template", "operation" -> "vms " + plural(type);
+            case "snapshot", "move" -> "volumes " + plural(type);
+            case "member", "service-principal" -> "orgs " + plural(type);
+            default -> plural(type);
+        };
     }
 
     /** Joins the first few names with commas, and counts the rest. */

@@ -10,8 +10,10 @@ import dev.vt.cli.shell.Shell;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -204,7 +206,7 @@ public final class Session {
     }
 
     /** The URLs of all servers of the context. */
-    public java.util.List<String> serverUrls() {
+    public List<String> serverUrls() {
         return servers().all();
     }
 
@@ -235,7 +237,7 @@ public final class Session {
     }
 
     /** Prints a list in the requested format: as JSON, as IDs, or by running {@code table}. */
-    public void printList(String kind, java.util.List<Doc> items, Runnable table) {
+    public void printList(String kind, List<Doc> items, Runnable table) {
         if (globals.isJson()) {
             print("vt." + kind + "/v1", "items", items);
         } else if (globals.isIds()) {
@@ -243,6 +245,14 @@ public final class Session {
         } else {
             table.run();
         }
+    }
+
+    /** Like {@link #printList(String, List, Runnable)}, with records for the table. JSON output has all members. */
+    public <R extends Record> void printList(String kind, List<Doc> items, Class<R> type, Consumer<List<R>> table) {
+        printList(
+                kind,
+                items,
+                () -> table.accept(items.stream().map(item -> item.as(type)).toList()));
     }
 
     @SafeVarargs

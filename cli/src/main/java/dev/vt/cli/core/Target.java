@@ -226,7 +226,7 @@ public final class Target {
                     4,
                     "not_found",
                     "there is no " + kind + " '" + nameOrId + "'",
-                    "vt " + Names.plural(kind) + " list"));
+                    "vt " + Names.command(kind) + " list"));
         }
         if (matching.size() > 1) {
             String ids = String.join(

@@ -61,6 +61,9 @@ public abstract class VtCommand implements ShellCommand {
             return run(session);
         } catch (CliException e) {
             CliError error = PortOwner.explain(session, e.error());
+            if (!globals.isJson()) {
+                error = error.withMessage(session.labels().of(error.message()));
+            }
             String fix = error.fix();
             throw new CliException(fix == null ? error : error.withFix(session.hint(fix)));
         }

@@ -2,7 +2,6 @@ package dev.vt.cli.disk;
 
 import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
-import dev.vt.cli.command.HelpGroup;
 import dev.vt.cli.resource.DeleteCommand;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.ListCommand;
@@ -11,7 +10,7 @@ import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
 import java.util.List;
 
-/** Registers {@code vt disks}. */
+/** Registers {@code vt vms disks}. */
 public final class DiskCli implements ResourceProvider {
     static final String PATH = "/v1/disks";
 
@@ -34,19 +33,20 @@ public final class DiskCli implements ResourceProvider {
 
     @Override
     public void register(CommandRegistry commands) {
-        commands.in(HelpGroup.VMS)
-                .addParent("disks", "Manage data disks for standalone VMs", DiskCli::addCommands)
-                .alias("disk");
+        commands.extend(
+                "vms", vms -> vms.addParent("disks", "Manage data disks for standalone VMs", DiskCli::addCommands));
+        commands.movedTo("vms disks", "disks", "disk");
     }
 
     private static void addCommands(CommandSet disks) {
         disks.add("list", () -> new ListCommand(DISK));
         disks.add("describe", () -> new DescribeCommand(DISK));
-        disks.add("create", DiskCommands.Create::new).example("Create a disk", "vt disks create data --size 20Gi");
+        disks.add("create", DiskCommands.Create::new).example("Create a disk", "vt vms disks create data --size 20Gi");
         disks.add("attach", DiskCommands.Attach::new)
-                .example("Attach a disk to the stopped VM db", "vt disks attach data --vm db");
+                .example("Attach a disk to the stopped VM db", "vt vms disks attach data --vm db");
         disks.add("detach", DiskCommands.Detach::new);
-        disks.add("grow", DiskCommands.Grow::new).example("Grow a disk", "vt disks grow data --size 40Gi");
+        disks.renamed("grow", "resize");
+        disks.add("resize", DiskCommands.Resize::new).example("Grow a disk", "vt vms disks resize data --size 40Gi");
         disks.add("delete", () -> new DeleteCommand(DISK)).summary("Delete a detached disk and its data");
     }
 }

@@ -29,7 +29,7 @@ final class DiskCommands {
     }
 
     private static Receipt.Next describe(Doc disk) {
-        return new Receipt.Next("describe", "vt disks describe " + disk.str("name"));
+        return new Receipt.Next("describe", "vt vms disks describe " + disk.str("name"));
     }
 
     @Command(name = "create", description = "Create a blank disk")
@@ -64,7 +64,7 @@ final class DiskCommands {
                     session,
                     "created disk " + name,
                     response,
-                    new Receipt.Next("attach", "vt disks attach " + name + " --vm VM"));
+                    new Receipt.Next("attach", "vt vms disks attach " + name + " --vm VM"));
         }
     }
 
@@ -111,9 +111,9 @@ final class DiskCommands {
         }
     }
 
-    @Command(name = "grow", description = "Grow a disk that is detached or whose VM is stopped")
+    @Command(name = "resize", description = "Grow a disk that is detached or whose VM is stopped")
     @SuppressWarnings("NullAway.Init")
-    static final class Grow extends OnDisk {
+    static final class Resize extends OnDisk {
         @Option(names = "--size", paramLabel = "SIZE", required = true, description = "New size, for example 40Gi")
         private String size;
 

@@ -1,4 +1,4 @@
-/** {@code vt disks}: the data disks of standalone VMs. */
+/** {@code vt vms disks}: the data disks of standalone VMs. */
 @NullMarked
 package dev.vt.cli.disk;
 

@@ -1,6 +1,7 @@
 package dev.vt.cli.env;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.core.Units;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.resource.CreateCommand;
 import dev.vt.cli.resource.UpdateCommand;
@@ -33,7 +34,11 @@ final class EnvCommands {
 
     @Command
     static final class Update extends UpdateCommand {
-        @Option(names = "--log-days", paramLabel = "N", description = "Days for which nodes retain logs, 1 to 30")
+        @Option(
+                names = "--log-days",
+                converter = Units.Days.class,
+                paramLabel = "DAYS",
+                description = "Days for which nodes retain logs, 1 to 30")
         private @Nullable Integer logDays;
 
         @Option(

@@ -95,7 +95,7 @@ final class StatusCommand extends VtCommand {
         table.print(session);
         processes.stream()
                 .filter(item -> item.flag("blocked") || ProcessStatus.failed(item))
-                .forEach(item -> note(session, ProcessStatus.explanation(item)));
+                .forEach(item -> note(session, session.labels().of(ProcessStatus.explanation(item))));
     }
 
     private static void printInstances(Session session, List<Doc> instances) {

@@ -119,6 +119,11 @@ public record CliError(
                 details);
     }
 
+    public CliError withMessage(String text) {
+        return new CliError(
+                category, exitCode, code, text, activity, why, fix, retryAfterSeconds, retryable, requestId, details);
+    }
+
     public CliError withFix(String hint) {
         return new CliError(
                 category,

@@ -49,12 +49,13 @@ public final class ExecCli implements ResourceProvider {
                         "Forward two ports, one from a different local port",
                         "vt port-forward --env prod --process db 15432:5432 9090")
                 .example("Use any free local port; the command prints it", "vt port-forward --env prod 0:8080");
-        commands.in(HelpGroup.INSPECT)
-                .addParent(
-                        "exec-sessions",
+        commands.extend(
+                "instances",
+                instances -> instances.addParent(
+                        "sessions",
                         "Show current and past exec and port-forward sessions",
-                        ExecCli::addExecSessionsCommands)
-                .alias("exec-session");
+                        ExecCli::addExecSessionsCommands));
+        commands.movedTo("instances sessions", "exec-sessions", "exec-session");
     }
 
     private static void addExecCommands(CommandSet exec) {

@@ -69,7 +69,7 @@ final class ExecCommand extends VtCommand {
     @Command(name = "revoke", description = "Terminate an exec session, including another user's")
     @SuppressWarnings("NullAway.Init")
     static final class Revoke extends VtCommand {
-        @Parameters(paramLabel = "EXEC", description = "Session ID; see vt exec-sessions list")
+        @Parameters(paramLabel = "EXEC", description = "Session ID; see vt instances sessions list")
         private String id;
 
         @Override
@@ -81,7 +81,7 @@ final class ExecCommand extends VtCommand {
                             session.target().label(),
                             response,
                             session.idempotencyKey(),
-                            List.of(new Receipt.Next("list", "vt exec-sessions list")))
+                            List.of(new Receipt.Next("list", "vt instances sessions list")))
                     .print(session);
             return 0;
         }

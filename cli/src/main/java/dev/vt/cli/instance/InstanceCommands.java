@@ -97,7 +97,7 @@ final class InstanceCommands {
             out.println("events");
             events.forEach(event -> out.println("  " + EventLine.of(event)));
             out.println("last log lines");
-            lines.forEach(line -> out.println("  " + LogLine.of(line, true)));
+            lines.forEach(line -> out.println("  " + LogLine.of(session, line, true)));
             return 0;
         }
 

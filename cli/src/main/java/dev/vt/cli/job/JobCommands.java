@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The subcommands of {@code vt jobs}. */
+/** The subcommands of {@code vt sites jobs}. */
 final class JobCommands {
     private JobCommands() {}
 
@@ -90,9 +90,9 @@ final class JobCommands {
         }
     }
 
-    @Command(name = "get", description = "Show a job with its error and the timeline of its tasks")
+    @Command(name = "describe", description = "Show a job with its error and the timeline of its tasks")
     @SuppressWarnings("NullAway.Init")
-    static final class Get extends VtCommand {
+    static final class Describe extends VtCommand {
         @Parameters(paramLabel = "JOB", description = "Job ID")
         private String id;
 
@@ -176,7 +176,7 @@ final class JobCommands {
                         5,
                         "invalid_state",
                         "job " + id + " " + status + " before it could be cancelled",
-                        "vt jobs get " + id));
+                        "vt sites jobs describe " + id));
             }
             String sentence = (status.equals("cancelled") ? "cancelled job " : "started cancelling job ") + id;
             JobWait.receipt(session, JobWait.withResource(response, job), sentence, next(session, job))
@@ -194,7 +194,7 @@ final class JobCommands {
                             .equals("failed");
             return failed
                     ? new Receipt.Next("reset", "vt sites reset " + job.str("target") + " --wait")
-                    : new Receipt.Next("get", "vt jobs get " + id);
+                    : new Receipt.Next("describe", "vt sites jobs describe " + id);
         }
     }
 }

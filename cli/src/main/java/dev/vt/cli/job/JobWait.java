@@ -63,7 +63,7 @@ public final class JobWait implements VtCommand.Checked {
                             session,
                             response,
                             "queued a job for " + activity,
-                            new Receipt.Next("follow", "vt jobs logs " + jobId + " --follow"))
+                            new Receipt.Next("follow", "vt sites jobs logs " + jobId + " --follow"))
                     .print(session);
         }
         return 0;
@@ -89,7 +89,7 @@ public final class JobWait implements VtCommand.Checked {
                     Outcome.TIMEOUT.exitCode(),
                     "wait_timeout",
                     "job " + jobId + " has not finished yet; it continues",
-                    "vt jobs logs " + jobId + " --follow"));
+                    "vt sites jobs logs " + jobId + " --follow"));
         }
         return session.api().get(JobCli.path(session, jobId), "reading job " + jobId);
     }
@@ -98,7 +98,7 @@ public final class JobWait implements VtCommand.Checked {
     public static void requireSuccess(Doc job, String activity) {
         if (!job.str("status").equals("succeeded")) {
             Doc error = job.get("error");
-            String fix = error.get("fix").text().orElse("vt jobs get " + job.str("id"));
+            String fix = error.get("fix").text().orElse("vt sites jobs describe " + job.str("id"));
             throw new CliException(
                     CliError.of("failed", Outcome.FAILED.exitCode(), error.str("code"), error.str("message"), fix)
                             .during(activity)

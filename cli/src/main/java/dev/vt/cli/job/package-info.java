@@ -1,4 +1,4 @@
-/** {@code vt jobs}, and the flags with which other commands wait for the job that they queue. */
+/** {@code vt sites jobs}, and the flags with which other commands wait for the job that they queue. */
 @NullMarked
 package dev.vt.cli.job;
 

@@ -5,7 +5,7 @@ import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
 
-/** Registers {@code vt launch} and {@code vt starters}. */
+/** Registers {@code vt launch} and {@code vt manifest starters}. */
 public final class LaunchCli implements CommandProvider {
     @Override
     public void register(CommandRegistry commands) {
@@ -17,16 +17,19 @@ public final class LaunchCli implements CommandProvider {
                 .example(
                         "Create an app from an image",
                         "vt launch --name shop --image nginx:1.27 --hostname shop.example.com");
-        commands.in(HelpGroup.GET_STARTED)
-                .addParent(
+        commands.extend(
+                "manifest",
+                manifest -> manifest.addParent(
                         "starters",
                         "List and show the manifest templates of vt launch",
-                        LaunchCli::addStartersCommands);
+                        LaunchCli::addStartersCommands));
+        commands.movedTo("manifest starters", "starters");
     }
 
     private static void addStartersCommands(CommandSet starters) {
         starters.add("list", Starters.ListAll::new);
-        starters.add("show", Starters.Show::new)
-                .example("Print the template for a background worker", "vt starters show worker");
+        starters.renamed("show", "describe");
+        starters.add("describe", Starters.Describe::new)
+                .example("Print the template for a background worker", "vt manifest starters describe worker");
     }
 }

@@ -56,7 +56,7 @@ final class LaunchCommand extends VtCommand {
     @Option(
             names = "--starter",
             paramLabel = "NAME",
-            description = "Manifest template; see vt starters list (default: web)")
+            description = "Manifest template; see vt manifest starters list (default: web)")
     private @Nullable String starter;
 
     @Option(
@@ -75,7 +75,7 @@ final class LaunchCommand extends VtCommand {
     @Option(names = "--name", paramLabel = "APP", description = "Name of the app (default: the name of the directory)")
     private @Nullable String name;
 
-    @Option(names = "--no-deploy", description = "No effect: launch never deploys")
+    @Option(names = "--no-deploy", hidden = true, description = "No effect: launch never deploys")
     @SuppressWarnings("UnusedVariable")
     private boolean noDeploy;
 

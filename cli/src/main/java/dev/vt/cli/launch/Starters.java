@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The manifest templates of {@code vt launch}, and the {@code vt starters} commands. */
+/** The manifest templates of {@code vt launch}, and the {@code vt manifest starters} commands. */
 public final class Starters {
     /**
      * The values that {@code vt launch} fills into a template.
@@ -154,10 +154,10 @@ public final class Starters {
         }
     }
 
-    @Command(name = "show", description = "Print the manifest of a starter")
+    @Command(name = "describe", description = "Print the manifest of a starter")
     @SuppressWarnings("NullAway.Init")
-    public static final class Show extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "Starter name; see vt starters list")
+    public static final class Describe extends VtCommand {
+        @Parameters(paramLabel = "NAME", description = "Starter name; see vt manifest starters list")
         private String name;
 
         @Override

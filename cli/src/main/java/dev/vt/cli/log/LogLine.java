@@ -1,5 +1,6 @@
 package dev.vt.cli.log;
 
+import dev.vt.cli.core.Session;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Text;
 import java.nio.charset.StandardCharsets;
@@ -9,13 +10,13 @@ import java.util.Base64;
 public final class LogLine {
     private LogLine() {}
 
-    public static String of(Doc record, boolean timestamps) {
+    public static String of(Session session, Doc record, boolean timestamps) {
         String type = record.str("type");
         if ("gap".equals(type)) {
             return "-- " + record.str("count") + (record.number("count") == 1 ? " line dropped" : " lines dropped");
         }
         if ("partial".equals(type)) {
-            return "-- node " + record.str("node_id")
+            return "-- node " + session.labels().of(record.str("node_id"))
                     + (record.flag("ended") ? " is reachable again" : " is unreachable; its lines are missing");
         }
         String id = record.str("instance_id");

@@ -75,7 +75,7 @@ public final class LogOptions {
         if (session.globals().isJson()) {
             session.print("vt.log/v1", "items", items);
         } else {
-            items.forEach(line -> session.out().println(LogLine.of(line, timestamps)));
+            items.forEach(line -> session.out().println(LogLine.of(session, line, timestamps)));
         }
         return 0;
     }
@@ -84,7 +84,8 @@ public final class LogOptions {
         if (!List.of("log", "gap", "partial").contains(line.str("type"))) {
             return;
         }
-        session.out().println(session.globals().isJson() ? JsonWriter.line(line) : LogLine.of(line, timestamps));
+        session.out()
+                .println(session.globals().isJson() ? JsonWriter.line(line) : LogLine.of(session, line, timestamps));
     }
 
     static void add(List<String> query, String name, @Nullable String value) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt egress}: shows and sets an environment's outbound traffic policy. */
+/** {@code vt envs egress}: shows and sets an environment's outbound traffic policy. */
 final class EgressCommands {
     private static final Pattern EMBEDDED_IPV4 =
             Pattern.compile("(64:ff9b::[0-9a-f]*(?::[0-9a-f]+)?)/(9[6-9]|1[0-9]{2})");
@@ -132,7 +132,7 @@ final class EgressCommands {
                             session.idempotencyKey(),
                             List.of(new Receipt.Next(
                                     "show",
-                                    "vt egress show --env "
+                                    "vt envs egress show --env "
                                             + session.target().env().str("name"))))
                     .print(session);
             return 0;

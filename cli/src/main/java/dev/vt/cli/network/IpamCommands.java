@@ -10,8 +10,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt ipam leaks} and {@code reclaim}: find and release leaked overlay addresses. */
+/** {@code vt cluster ipam leaks} and {@code reclaim}: find and release leaked overlay addresses. */
 final class IpamCommands {
+    private record Leak(String address, String kind, String ownerId, String nodeId, String since) {}
+
     private IpamCommands() {}
 
     @Command(
@@ -21,17 +23,13 @@ final class IpamCommands {
     static final class Leaks extends VtCommand {
         @Override
         protected int run(Session session) {
-            List<Doc> leaks = session.api()
+            List<Doc> items = session.api()
                     .get("/v1/ipam/leaks", "listing leaked addresses")
                     .list("items");
-            session.printList("address_leak", leaks, () -> {
+            session.printList("address_leak", items, Leak.class, leaks -> {
                 Table table = new Table("ADDRESS", "KIND", "OWNER", "NODE", "SINCE");
-                leaks.forEach(leak -> table.row(
-                        leak.str("address"),
-                        leak.str("kind"),
-                        leak.str("owner_id"),
-                        leak.str("node_id"),
-                        Text.time(leak.str("since"))));
+                leaks.forEach(leak ->
+                        table.row(leak.address(), leak.kind(), leak.ownerId(), leak.nodeId(), Text.time(leak.since())));
                 table.print(session);
             });
             return 0;
@@ -41,7 +39,7 @@ final class IpamCommands {
     @Command(name = "reclaim", description = "Release a leaked address; it can be reused after a cooldown")
     @SuppressWarnings("NullAway.Init")
     static final class Reclaim extends VtCommand {
-        @Parameters(paramLabel = "ADDRESS", description = "Address from vt ipam leaks")
+        @Parameters(paramLabel = "ADDRESS", description = "Address from vt cluster ipam leaks")
         private String address;
 
         @Override
@@ -53,7 +51,7 @@ final class IpamCommands {
                             "",
                             response,
                             session.idempotencyKey(),
-                            List.of(new Receipt.Next("describe", "vt ipam describe " + address)))
+                            List.of(new Receipt.Next("describe", "vt cluster ipam describe " + address)))
                     .print(session);
             return 0;
         }

@@ -9,7 +9,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt ipv4}: allocates, shows and releases an environment's public IPv4 address. */
+/** {@code vt envs ipv4}: allocates, shows and releases an environment's public IPv4 address. */
 final class Ipv4Commands {
     private Ipv4Commands() {}
 
@@ -19,7 +19,8 @@ final class Ipv4Commands {
 
     private static List<Receipt.Next> next(Session session) {
         return List.of(new Receipt.Next(
-                "endpoints", "vt endpoints list --env " + session.target().env().str("name")));
+                "endpoints",
+                "vt routes endpoints list --env " + session.target().env().str("name")));
     }
 
     @Command(name = "status", description = "Show the IPv4 address of the environment")
@@ -30,7 +31,7 @@ final class Ipv4Commands {
             if (session.globals().isJson()) {
                 session.print("vt.ipv4/v1", "item", ipv4);
             } else {
-                session.out().println(ipv4.flag("enabled") ? ipv4.str("address") : "off: vt ipv4 enable");
+                session.out().println(ipv4.flag("enabled") ? ipv4.str("address") : "off: vt envs ipv4 enable");
             }
             return 0;
         }

@@ -50,28 +50,43 @@ public final class NetworkCli implements ResourceProvider {
 
     @Override
     public void register(CommandRegistry commands) {
-        commands.in(HelpGroup.NETWORKING)
-                .addParent(
+        commands.extend(
+                "envs",
+                envs -> envs.addParent(
                         "network-policies",
                         "Allow connections between environments",
-                        NetworkCli::addNetworkPoliciesCommands)
-                .alias("network-policy");
-        commands.in(HelpGroup.NETWORKING)
-                .addParent("egress", "Control the outbound traffic of an environment", NetworkCli::addEgressCommands);
-        commands.in(HelpGroup.NETWORKING)
-                .addParent("ipv4", "Manage the IPv4 address of an environment", NetworkCli::addIpv4Commands);
+                        NetworkCli::addNetworkPoliciesCommands));
+        commands.movedTo("envs network-policies", "network-policies", "network-policy");
+        commands.extend(
+                "envs",
+                envs -> envs.addParent(
+                        "egress", "Control the outbound traffic of an environment", NetworkCli::addEgressCommands));
+        commands.movedTo("envs egress", "egress");
+        commands.extend(
+                "envs",
+                envs -> envs.addParent(
+                        "ipv4", "Manage the IPv4 address of an environment", NetworkCli::addIpv4Commands));
+        commands.movedTo("envs ipv4", "ipv4");
         commands.in(HelpGroup.NETWORKING)
                 .add("explain-path", ExplainPathCommand::new)
                 .example(
                         "Check whether an edge can reach an instance's port",
                         "vt explain-path edge inst_01k9ejze95es8r65rzyjka792g 8080");
-        commands.in(HelpGroup.VMS)
-                .addParent("networks", "Manage additional private networks for VMs", NetworkCli::addNetworksCommands)
-                .alias("network");
-        commands.in(HelpGroup.CLUSTER)
-                .addParent("overlay", "Inspect the overlay network between nodes", NetworkCli::addOverlayCommands);
-        commands.in(HelpGroup.CLUSTER)
-                .addParent("ipam", "Inspect and reclaim overlay addresses", NetworkCli::addIpamCommands);
+        commands.extend(
+                "vms",
+                vms -> vms.addParent(
+                        "networks", "Manage additional private networks for VMs", NetworkCli::addNetworksCommands));
+        commands.movedTo("vms networks", "networks", "network");
+        commands.extend(
+                "cluster",
+                cluster -> cluster.addParent(
+                        "overlay", "Inspect the overlay network between nodes", NetworkCli::addOverlayCommands));
+        commands.movedTo("cluster overlay", "overlay");
+        commands.extend(
+                "cluster",
+                cluster -> cluster.addParent(
+                        "ipam", "Inspect and reclaim overlay addresses", NetworkCli::addIpamCommands));
+        commands.movedTo("cluster ipam", "ipam");
     }
 
     private static void addNetworkPoliciesCommands(CommandSet networkPolicies) {
@@ -81,7 +96,7 @@ public final class NetworkCli implements ResourceProvider {
                 .add("create", NetworkPolicyCreateCommand::new)
                 .example(
                         "Let the shop connect to the database",
-                        "vt network-policies create --app db --env prod --from shop/prod --port 5432");
+                        "vt envs network-policies create --app db --env prod --from shop/prod --port 5432");
         networkPolicies
                 .add("delete", () -> new DeleteCommand(NETWORK_POLICY))
                 .summary("Delete a network policy and close the connections that it allowed");
@@ -90,10 +105,12 @@ public final class NetworkCli implements ResourceProvider {
     private static void addEgressCommands(CommandSet egress) {
         egress.add("show", EgressCommands.Show::new);
         egress.add("set", EgressCommands.SetMode::new)
-                .example("Allow the internet, including IPv4 destinations", "vt egress set internet --ipv4 --env prod")
+                .example(
+                        "Allow the internet, including IPv4 destinations",
+                        "vt envs egress set internet --ipv4 --env prod")
                 .example(
                         "Allow only one prefix and port",
-                        "vt egress set list --allow '[2001:db8::/32]:443' --env prod");
+                        "vt envs egress set list --allow '[2001:db8::/32]:443' --env prod");
     }
 
     private static void addIpv4Commands(CommandSet ipv4) {
@@ -106,10 +123,10 @@ public final class NetworkCli implements ResourceProvider {
         networks.add("list", () -> new ListCommand(NETWORK));
         networks.add("describe", () -> new DescribeCommand(NETWORK));
         networks.add("create", NetworkCommands.Create::new)
-                .example("Create a network with IPv4 addresses", "vt networks create backend --cidr4 10.9.0.0/24");
+                .example("Create a network with IPv4 addresses", "vt vms networks create backend --cidr4 10.9.0.0/24");
         networks.add("update", NetworkCommands.Update::new);
         networks.add("join", NetworkCommands.Join::new)
-                .example("Add the VM db to the network backend", "vt networks join backend db");
+                .example("Add the VM db to the network backend", "vt vms networks join backend db");
         networks.add("leave", NetworkCommands.Leave::new);
         networks.add("delete", () -> new DeleteCommand(NETWORK)).summary("Delete a network that has no VMs");
     }

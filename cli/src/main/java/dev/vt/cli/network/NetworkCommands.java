@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt networks}: manages the private networks that standalone VMs can join. */
+/** {@code vt vms networks}: manages the private networks that standalone VMs can join. */
 final class NetworkCommands {
     private static final String PATH = "/v1/networks";
 
@@ -82,7 +82,7 @@ final class NetworkCommands {
                     session,
                     "created network " + name,
                     response,
-                    new Receipt.Next("join", "vt networks join " + name + " VM"));
+                    new Receipt.Next("join", "vt vms networks join " + name + " VM"));
         }
     }
 
@@ -112,7 +112,7 @@ final class NetworkCommands {
                     session,
                     "updated network " + id,
                     response,
-                    new Receipt.Next("describe", "vt networks describe " + (name == null ? id : name)));
+                    new Receipt.Next("describe", "vt vms networks describe " + (name == null ? id : name)));
         }
     }
 
@@ -168,7 +168,7 @@ final class NetworkCommands {
                     session,
                     vm + " left " + network,
                     response,
-                    new Receipt.Next("describe", "vt networks describe " + network));
+                    new Receipt.Next("describe", "vt vms networks describe " + network));
         }
     }
 }

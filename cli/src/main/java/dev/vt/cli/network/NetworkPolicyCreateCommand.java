@@ -11,7 +11,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt network-policies create}: opens a port of this environment to another one. */
+/** {@code vt envs network-policies create}: opens a port of this environment to another one. */
 @Command(
         name = "create",
         description = "Allow another environment to connect to a TCP port of this environment's instances")
@@ -42,7 +42,7 @@ final class NetworkPolicyCreateCommand extends VtCommand {
                         session.idempotencyKey(),
                         List.of(new Receipt.Next(
                                 "list",
-                                "vt network-policies list --env "
+                                "vt envs network-policies list --env "
                                         + session.target().env().str("name"))))
                 .print(session);
         return 0;

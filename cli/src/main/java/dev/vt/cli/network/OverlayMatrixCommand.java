@@ -5,32 +5,47 @@ import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Table;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** {@code vt overlay matrix}: shows the state of the overlay link between each pair of nodes. */
+/** {@code vt cluster overlay matrix}: shows the state of the overlay link between each pair of nodes. */
 @Command(name = "matrix", description = "Show the state of the overlay link between each pair of nodes")
 final class OverlayMatrixCommand extends VtCommand {
+    private record Overlay(List<Condition> conditions) {}
+
+    private record Condition(String code, String detail) {}
+
+    private record Node(String name, String device, String problem, List<Peer> peers) {}
+
+    private record Peer(
+            String name,
+            String state,
+            String via,
+            @Nullable Long rttMicros,
+            @Nullable Long handshakeAgeS,
+            String endpoint) {}
+
     @Override
     protected int run(Session session) {
-        Doc overlay = session.api().get("/v1/overlay/matrix", "reading the overlay");
-        List<Doc> nodes = overlay.list("nodes");
-        overlay.list("conditions")
-                .forEach(condition -> session.err().println(condition.str("code") + ": " + condition.str("detail")));
-        session.printList("overlay", nodes, () -> {
+        Doc response = session.api().get("/v1/overlay/matrix", "reading the overlay");
+        for (Condition condition : response.as(Overlay.class).conditions()) {
+            session.err().println(condition.code() + ": " + condition.detail());
+        }
+        session.printList("overlay", response.list("nodes"), Node.class, nodes -> {
             Table table = new Table("NODE", "DEVICE", "PEER", "STATE", "RTT", "HANDSHAKE", "ENDPOINT");
-            for (Doc node : nodes) {
-                List<Doc> peers = node.list("peers");
-                if (peers.isEmpty()) {
-                    table.row(node.str("name"), node.str("device"), "", node.str("problem"), "", "", "");
+            for (Node node : nodes) {
+                if (node.peers().isEmpty()) {
+                    table.row(node.name(), node.device(), "", node.problem(), "", "", "");
                 }
-                peers.forEach(peer -> table.row(
-                        node.str("name"),
-                        node.str("device"),
-                        peer.str("name"),
-                        peer.str("state") + (peer.str("via").isEmpty() ? "" : ", via " + peer.str("via")),
-                        peer.get("rtt_micros").isNull() ? "" : millis(peer.number("rtt_micros")),
-                        peer.get("handshake_age_s").isNull() ? "" : peer.str("handshake_age_s") + " s ago",
-                        peer.str("endpoint")));
+                node.peers()
+                        .forEach(peer -> table.row(
+                                node.name(),
+                                node.device(),
+                                peer.name(),
+                                peer.state() + (peer.via().isEmpty() ? "" : ", via " + peer.via()),
+                                peer.rttMicros() == null ? "" : millis(peer.rttMicros()),
+                                peer.handshakeAgeS() == null ? "" : peer.handshakeAgeS() + " s ago",
+                                peer.endpoint()));
             }
             table.print(session.out(), session.width());
         });

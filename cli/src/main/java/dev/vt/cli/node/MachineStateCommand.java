@@ -82,7 +82,7 @@ class MachineStateCommand extends VtCommand {
                 "",
                 response,
                 session.idempotencyKey(),
-                List.of(new Receipt.Next("describe", "vt " + type.plural() + " describe " + name)));
+                List.of(new Receipt.Next("describe", type.command() + " describe " + name)));
         return finish(session, item, receipt);
     }
 

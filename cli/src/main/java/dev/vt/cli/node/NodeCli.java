@@ -12,7 +12,7 @@ import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
 import java.util.List;
 
-/** Registers {@code vt nodes}, {@code vt edges} and {@code vt tokens}. */
+/** Registers {@code vt nodes}, {@code vt edges} and {@code vt nodes tokens}. */
 public final class NodeCli implements ResourceProvider {
     public static final ResourceType NODE = ResourceType.inCluster(
             "node",
@@ -54,14 +54,18 @@ public final class NodeCli implements ResourceProvider {
     @Override
     public void register(CommandRegistry commands) {
         commands.in(HelpGroup.CLUSTER)
-                .addParent("nodes", "Manage the machines that run VMs", NodeCli::addNodesCommands)
+                .addParent(
+                        "nodes",
+                        "Manage the machines that run VMs, their storage pools and enrollment tokens",
+                        NodeCli::addNodesCommands)
                 .alias("node");
         commands.in(HelpGroup.CLUSTER)
                 .addParent("edges", "Manage the machines that accept external traffic", NodeCli::addEdgesCommands);
-        commands.in(HelpGroup.CLUSTER)
-                .addParent(
-                        "tokens", "Manage the enrollment tokens with which machines join", NodeCli::addTokensCommands)
-                .alias("token");
+        commands.extend(
+                "nodes",
+                nodes -> nodes.addParent(
+                        "tokens", "Manage the enrollment tokens with which machines join", NodeCli::addTokensCommands));
+        commands.movedTo("nodes tokens", "tokens", "token");
     }
 
     private static void addNodesCommands(CommandSet nodes) {
@@ -95,7 +99,8 @@ public final class NodeCli implements ResourceProvider {
         tokens.add("list", () -> new ListCommand(TOKEN)).summary("List enrollment tokens");
         tokens.add("describe", () -> new DescribeCommand(TOKEN)).summary("Show the details of an enrollment token");
         tokens.add("create", TokenCreateCommand::new)
-                .example("Create a token for a new node", "vt tokens create --kind node --label zone=a");
-        tokens.add("delete", () -> new DeleteCommand(TOKEN)).summary("Revoke an enrollment token");
+                .example("Create a token for a new node", "vt nodes tokens create --kind node --label zone=a");
+        tokens.renamed("delete", "revoke");
+        tokens.add("revoke", () -> new DeleteCommand(TOKEN)).summary("Revoke an enrollment token");
     }
 }

@@ -29,7 +29,7 @@ final class NodeRotateKeyCommand extends VtCommand {
                         "",
                         response,
                         session.idempotencyKey(),
-                        List.of(new Receipt.Next("matrix", "vt overlay matrix")))
+                        List.of(new Receipt.Next("matrix", "vt cluster overlay matrix")))
                 .print(session);
         return 0;
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt tokens create}: creates a single-use enrollment token and prints it once. */
+/** {@code vt nodes tokens create}: creates a single-use enrollment token and prints it once. */
 @Command(name = "create", description = "Create a single-use token that enrolls one machine; it is printed only once")
 @SuppressWarnings("NullAway.Init")
 final class TokenCreateCommand extends VtCommand {

@@ -25,7 +25,7 @@ public final class OrgCli implements ResourceProvider {
     @Override
     public void register(CommandRegistry commands) {
         commands.in(HelpGroup.ORGANIZE)
-                .addParent("orgs", "Manage organizations, which own projects and have members", OrgCli::addOrgsCommands)
+                .addParent("orgs", "Manage organizations, their members and their quotas", OrgCli::addOrgsCommands)
                 .alias("org");
     }
 

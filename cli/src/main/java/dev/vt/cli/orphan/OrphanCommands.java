@@ -15,10 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt orphans}. */
+/** {@code vt cluster orphans}. */
 final class OrphanCommands {
     private static final String PATH = "/v1/orphans";
-    private static final String SELECTOR = "Orphan ID, or the ID or name of the resource; see vt orphans list";
+    private static final String SELECTOR = "Orphan ID, or the ID or name of the resource; see vt cluster orphans list";
 
     private OrphanCommands() {}
 
@@ -89,7 +89,7 @@ final class OrphanCommands {
                             "",
                             response,
                             session.idempotencyKey(),
-                            List.of(new Receipt.Next("list", "vt orphans list")))
+                            List.of(new Receipt.Next("list", "vt cluster orphans list")))
                     .print(session);
             return 0;
         }
@@ -111,7 +111,7 @@ final class OrphanCommands {
                             "",
                             response,
                             session.idempotencyKey(),
-                            List.of(new Receipt.Next("list", "vt orphans list")))
+                            List.of(new Receipt.Next("list", "vt cluster orphans list")))
                     .print(session);
             return 0;
         }

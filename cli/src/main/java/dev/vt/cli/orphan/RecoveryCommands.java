@@ -41,7 +41,7 @@ final class RecoveryCommands {
                         .println("nodes are ahead of this log, so the restore must be repeated; see vt cluster status");
             }
             if (status.number("orphans") > 0) {
-                session.out().println("orphans: " + status.number("orphans") + "; see vt orphans list");
+                session.out().println("orphans: " + status.number("orphans") + "; see vt cluster orphans list");
             }
             return 0;
         }

@@ -1,4 +1,4 @@
-/** The commands that follow a restore of the control plane: {@code vt orphans} and {@code vt cluster recovery}. */
+/** The commands that follow a restore of the control plane: {@code vt cluster orphans} and {@code vt cluster recovery}. */
 @NullMarked
 package dev.vt.cli.orphan;
 

@@ -104,9 +104,13 @@ public record Receipt(
 
     /** Prints to the session's stdout in the requested format. */
     public void print(Session session) {
-        withNext(next.stream()
-                        .map(step -> new Next(step.label(), session.hint(step.command())))
-                        .toList())
+        List<Next> commands = next.stream()
+                .map(step -> new Next(step.label(), session.hint(step.command())))
+                .toList();
+        List<String> named = session.globals().isJson()
+                ? reasons
+                : reasons.stream().map(session.labels()::of).toList();
+        new Receipt(sentence, target, response, idempotencyKey, outcome, named, warnings, urls, commands)
                 .print(
                         session.out(),
                         session.globals().isJson(),

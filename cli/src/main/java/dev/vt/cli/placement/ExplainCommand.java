@@ -37,7 +37,7 @@ final class ExplainCommand extends VtCommand {
         String policy = explanation.str("policy");
         out.println(Text.safe(workload + ": strategy " + explanation.str("strategy")
                 + (policy.isEmpty() ? ", no policy" : ", policy " + policy)));
-        out.println(Text.safe(decision(explanation)));
+        out.println(Text.safe(session.labels().of(decision(explanation))));
         List<Doc> scored = explanation.list("nodes").stream()
                 .filter(node -> node.get("score").isObject())
                 .toList();
@@ -56,7 +56,10 @@ final class ExplainCommand extends VtCommand {
         }
         if (!rejected.isEmpty()) {
             Table table = new Table("EXCLUDED", "REASON", "DETAIL");
-            rejected.forEach(node -> table.row(node.str("node_name"), node.str("reason_code"), node.str("detail")));
+            rejected.forEach(node -> table.row(
+                    node.str("node_name"),
+                    node.str("reason_code"),
+                    session.labels().of(node.str("detail"))));
             out.println();
             // The details are the answer, so they wrap instead of being cut.
             table.print(out, 0);

@@ -11,7 +11,7 @@ import dev.vt.cli.resource.ResourceType;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Registers {@code vt policies}, {@code vt placement} and {@code vt rebalance}. */
+/** Registers {@code vt placement policies}, {@code vt placement} and {@code vt placement rebalance}. */
 public final class PlacementCli implements ResourceProvider {
     static final String POLICIES = "/v1/placement-policies";
 
@@ -35,16 +35,23 @@ public final class PlacementCli implements ResourceProvider {
 
     @Override
     public void register(CommandRegistry commands) {
-        commands.in(HelpGroup.CLUSTER)
-                .addParent(
+        commands.extend(
+                "placement",
+                placement -> placement.addParent(
                         "policies",
                         "Manage placement policies for VMs and processes",
-                        PlacementCli::addPoliciesCommands)
-                .alias("policy");
+                        PlacementCli::addPoliciesCommands));
+        commands.movedTo("placement policies", "policies", "policy");
         commands.in(HelpGroup.CLUSTER)
-                .addParent("placement", "Explain the scheduler's choice of nodes", PlacementCli::addPlacementCommands);
-        commands.in(HelpGroup.CLUSTER)
-                .addParent("rebalance", "Migrate running VMs to better nodes", PlacementCli::addRebalanceCommands);
+                .addParent(
+                        "placement",
+                        "Explain and control on which nodes VMs and instances run",
+                        PlacementCli::addPlacementCommands);
+        commands.extend(
+                "placement",
+                placement -> placement.addParent(
+                        "rebalance", "Migrate running VMs to better nodes", PlacementCli::addRebalanceCommands));
+        commands.movedTo("placement rebalance", "rebalance");
     }
 
     private static void addPoliciesCommands(CommandSet policies) {
@@ -53,12 +60,12 @@ public final class PlacementCli implements ResourceProvider {
         policies.add("create", PolicyCommands.Create::new)
                 .example(
                         "Keep databases on different nodes",
-                        "vt policies create apart --rule 'forbid vm_labels role=db'")
+                        "vt placement policies create apart --rule 'forbid vm_labels role=db'")
                 .example(
                         "Fill the nodes with SSDs first",
-                        "vt policies create batch --strategy binpack --rule 'prefer node_labels disk=ssd weight=80'");
+                        "vt placement policies create batch --strategy binpack --rule 'prefer node_labels disk=ssd weight=80'");
         policies.add("update", PolicyCommands.Update::new)
-                .example("Raise the priority", "vt policies update apart --priority 900");
+                .example("Raise the priority", "vt placement policies update apart --priority 900");
         policies.add("delete", () -> new DeleteCommand(POLICY)).summary("Delete a placement policy that is not in use");
     }
 
@@ -73,6 +80,6 @@ public final class PlacementCli implements ResourceProvider {
         rebalance.add("plan", RebalanceCommands.Plan::new);
         rebalance
                 .add("run", RebalanceCommands.Run::new)
-                .example("Migrate VMs until no move is left", "vt rebalance run --wait");
+                .example("Migrate VMs until no move is left", "vt placement rebalance run --wait");
     }
 }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt policies create} and {@code vt policies update}. */
+/** {@code vt placement policies create} and {@code vt placement policies update}. */
 final class PolicyCommands {
     private PolicyCommands() {}
 
@@ -116,7 +116,7 @@ final class PolicyCommands {
                             "",
                             response,
                             session.idempotencyKey(),
-                            List.of(new Receipt.Next("plan", "vt rebalance plan")))
+                            List.of(new Receipt.Next("plan", "vt placement rebalance plan")))
                     .print(session);
             return 0;
         }

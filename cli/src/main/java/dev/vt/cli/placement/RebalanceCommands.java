@@ -16,7 +16,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code vt rebalance plan} and {@code vt rebalance run}. */
+/** {@code vt placement rebalance plan} and {@code vt placement rebalance run}. */
 final class RebalanceCommands {
     private static final String PLAN = "/v1/rebalance/plan";
     private static final String RUN = "/v1/rebalance/run";
@@ -82,7 +82,7 @@ final class RebalanceCommands {
                     "",
                     response,
                     session.idempotencyKey(),
-                    List.of(new Receipt.Next("plan", "vt rebalance plan")));
+                    List.of(new Receipt.Next("plan", "vt placement rebalance plan")));
             if (!wait.isRequested()) {
                 receipt.print(session);
                 return 0;

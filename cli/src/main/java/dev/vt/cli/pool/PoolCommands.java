@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** The commands that create, change and delete storage pools. */
 final class PoolCommands {
     private static final String PATH = "/v1/pools";
-    private static final Receipt.Next LIST = new Receipt.Next("list", "vt pools list");
+    private static final Receipt.Next LIST = new Receipt.Next("list", "vt nodes pools list");
 
     private PoolCommands() {}
 
@@ -114,7 +114,8 @@ final class PoolCommands {
                                             label + " is degraded; it recovers automatically once the cause is fixed")
                                     .withNext(List.of(
                                             LIST,
-                                            new Receipt.Next("undo", "vt pools delete " + name + " --node " + node)));
+                                            new Receipt.Next(
+                                                    "undo", "vt nodes pools delete " + name + " --node " + node)));
                         case TIMEOUT, INTERRUPTED -> receipt;
                     },
                     result);

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
-/** {@code vt pools list}: lists the storage pools of all nodes. */
+/** {@code vt nodes pools list}: lists the storage pools of all nodes. */
 @Command(name = "list", description = "List the storage pools of all nodes and their usage")
 final class PoolListCommand extends VtCommand {
     @Override

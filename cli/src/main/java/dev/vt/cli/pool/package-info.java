@@ -1,4 +1,4 @@
-/** {@code vt pools}: the storage pools of nodes. */
+/** {@code vt nodes pools}: the storage pools of nodes. */
 @NullMarked
 package dev.vt.cli.pool;
 

@@ -2,7 +2,6 @@ package dev.vt.cli.principal;
 
 import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
-import dev.vt.cli.command.HelpGroup;
 import dev.vt.cli.resource.DeleteCommand;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.ListCommand;
@@ -11,7 +10,7 @@ import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
 import java.util.List;
 
-/** Registers {@code vt service-principals}. */
+/** Registers {@code vt orgs service-principals}. */
 public final class PrincipalCli implements ResourceProvider {
     public static final ResourceType SERVICE_PRINCIPAL = ResourceType.inOrg(
             "service-principal",
@@ -28,13 +27,13 @@ public final class PrincipalCli implements ResourceProvider {
 
     @Override
     public void register(CommandRegistry commands) {
-        commands.in(HelpGroup.ACCESS)
-                .addParent(
+        commands.extend(
+                "orgs",
+                orgs -> orgs.addParent(
                         "service-principals",
                         "Manage the identities that programs use to sign in",
-                        PrincipalCli::addServicePrincipalsCommands)
-                .alias("sp")
-                .alias("service-principal");
+                        PrincipalCli::addServicePrincipalsCommands));
+        commands.movedTo("orgs service-principals", "service-principals", "sp", "service-principal");
     }
 
     private static void addServicePrincipalsCommands(CommandSet servicePrincipals) {
@@ -44,7 +43,7 @@ public final class PrincipalCli implements ResourceProvider {
                 .add("create", PrincipalCommands.Create::new)
                 .example(
                         "Create an identity for a CI pipeline",
-                        "vt service-principals create ci --scope releases:write --scope deploys:write");
+                        "vt orgs service-principals create ci --scope releases:write --scope deploys:write");
         servicePrincipals.add("update", PrincipalCommands.Update::new);
         servicePrincipals.add("delete", () -> new DeleteCommand(SERVICE_PRINCIPAL));
         servicePrincipals.add("rotate", PrincipalCommands.Rotate::new);

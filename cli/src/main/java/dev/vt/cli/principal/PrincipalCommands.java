@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt service-principals}: manages the identities that programs use to sign in. */
+/** {@code vt orgs service-principals}: manages the identities that programs use to sign in. */
 final class PrincipalCommands {
     private PrincipalCommands() {}
 
@@ -56,7 +56,7 @@ final class PrincipalCommands {
                     response,
                     "secret",
                     List.of(new Receipt.Next(
-                            "describe", "vt service-principals describe " + response.str("resource.id"))));
+                            "describe", "vt orgs service-principals describe " + response.str("resource.id"))));
             return 0;
         }
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt quotas} and {@code vt usage}: show and set an org's limits, and show its usage. */
+/** {@code vt orgs quotas} and {@code vt orgs usage}: show and set an org's limits, and show its usage. */
 final class QuotaCommands {
     private QuotaCommands() {}
 
@@ -84,7 +84,7 @@ final class QuotaCommands {
                             session.target().label(),
                             response,
                             session.idempotencyKey(),
-                            List.of(new Receipt.Next("show", "vt quotas show")))
+                            List.of(new Receipt.Next("show", "vt orgs quotas show")))
                     .print(session);
             return 0;
         }

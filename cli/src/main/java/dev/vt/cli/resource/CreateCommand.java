@@ -65,7 +65,7 @@ public class CreateCommand extends VtCommand {
                         response,
                         session.idempotencyKey(),
                         List.of(new Receipt.Next(
-                                "describe", "vt " + type.plural() + " describe " + response.str("resource.id"))))
+                                "describe", type.command() + " describe " + response.str("resource.id"))))
                 .print(session);
         return 0;
     }

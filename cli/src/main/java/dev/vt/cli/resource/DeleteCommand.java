@@ -40,7 +40,7 @@ public final class DeleteCommand extends VtCommand {
                         session.target().label(),
                         response,
                         session.idempotencyKey(),
-                        List.of(new Receipt.Next("list", "vt " + type.plural() + " list")))
+                        List.of(new Receipt.Next("list", type.command() + " list")))
                 .print(session);
         return 0;
     }

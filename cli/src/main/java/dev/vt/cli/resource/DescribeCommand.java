@@ -82,7 +82,7 @@ public final class DescribeCommand extends VtCommand {
 
     private static String labelled(Session session, String text) {
         String name = session.labels().of(text);
-        return name.equals(text) ? text : text + " (" + name + ")";
+        return name.equals(text) || !Target.isId(text) ? name : text + " (" + name + ")";
     }
 
     /** Finds a resource by ID, or by name within the target. */
@@ -131,7 +131,7 @@ public final class DescribeCommand extends VtCommand {
                 condition.str("type"),
                 condition.str("status"),
                 condition.str("reason_code"),
-                condition.str("detail"),
+                session.labels().of(condition.str("detail")),
                 Text.time(condition.str("since"))));
         table.print(session.out(), "    ", session.width());
     }

@@ -118,6 +118,11 @@ public record ResourceType(
         return Names.plural(singular);
     }
 
+    /** Returns the command that holds the verbs of this type: {@code vt vms disks}. */
+    public String command() {
+        return "vt " + Names.command(singular);
+    }
+
     /** Returns the name in JSON schema identifiers: {@code exec_session}. */
     public String schemaName() {
         return singular.replace('-', '_');

@@ -30,6 +30,11 @@ public final class ResourceTypes {
                 .findFirst();
     }
 
+    /** Finds the type whose verbs a command holds, such as {@code vt vms disks}. */
+    public static Optional<ResourceType> ofCommand(String command) {
+        return ALL.stream().filter(type -> type.command().equals(command)).findFirst();
+    }
+
     /** @throws CliException if there is no such type */
     public static ResourceType require(String name) {
         return find(name)

@@ -81,7 +81,7 @@ public class UpdateCommand extends VtCommand {
                         session.target().label(),
                         response,
                         session.idempotencyKey(),
-                        List.of(new Receipt.Next("describe", "vt " + type.plural() + " describe " + item.str("id"))))
+                        List.of(new Receipt.Next("describe", type.command() + " describe " + item.str("id"))))
                 .print(session);
         return 0;
     }

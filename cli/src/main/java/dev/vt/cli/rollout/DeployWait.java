@@ -63,7 +63,7 @@ public final class DeployWait {
     }
 
     /** After a failure, prints the last log lines to standard error. */
-    public static Waiter.Result follow(Session session, WaitOptions options, String deployId, long afterEvent) {
+    public static Waiter.Result follow(Session session, FollowOptions options, String deployId, long afterEvent) {
         Instant deadline = session.shell().clock().instant().plus(options.limit());
         DeployWait wait = new DeployWait(session, deployId);
         ReleaseOutput release = new ReleaseOutput(session, deadline, options.progress.equals("json"));
@@ -83,7 +83,7 @@ public final class DeployWait {
         }
     }
 
-    private Waiter.Result followRollback(WaitOptions options, Instant deadline, Waiter.Result failure) {
+    private Waiter.Result followRollback(FollowOptions options, Instant deadline, Waiter.Result failure) {
         Optional<String> id = AutomaticRollback.after(session, deploy).map(rollback -> rollback.str("id"));
         if (id.isEmpty()) {
             return failure;

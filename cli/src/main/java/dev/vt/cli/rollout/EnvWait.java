@@ -35,7 +35,7 @@ public final class EnvWait {
     }
 
     /** After a failure, prints the last log lines to standard error. */
-    public static Waiter.Result follow(Session session, WaitOptions options, long afterEvent) {
+    public static Waiter.Result follow(Session session, FollowOptions options, long afterEvent) {
         Instant deadline = session.shell().clock().instant().plus(options.limit());
         EnvWait wait = new EnvWait(session);
         Waiter.Result result = Waiter.follow(session, options, deadline, afterEvent, wait::observe);

@@ -35,7 +35,7 @@ final class FailureLogs {
         try {
             List<Doc> lines = session.api().get(path, "reading logs").list("items");
             session.err().println(lines.isEmpty() ? "-- no log lines from " + id : "-- last log lines of " + id);
-            lines.forEach(line -> session.err().println(LogLine.of(line, true)));
+            lines.forEach(line -> session.err().println(LogLine.of(session, line, true)));
         } catch (CliException unreadable) {
             session.err().println("-- no logs: " + unreadable.error().message());
         }

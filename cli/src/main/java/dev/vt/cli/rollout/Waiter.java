@@ -56,7 +56,7 @@ public final class Waiter {
 
     private Waiter(
             Session session,
-            WaitOptions options,
+            FollowOptions options,
             Instant deadline,
             Watched watched,
             boolean hasEvents,
@@ -74,14 +74,14 @@ public final class Waiter {
      *
      * @param afterEvent the event after which the stream starts; 0 to start just before the first observation
      */
-    static Result follow(Session session, WaitOptions options, Instant deadline, long afterEvent, Watched watched) {
+    static Result follow(Session session, FollowOptions options, Instant deadline, long afterEvent, Watched watched) {
         session.target().env(); // The response updates lastEventId().
         long cursor = afterEvent > 0 ? afterEvent : session.api().lastEventId();
         return new Waiter(session, options, deadline, watched, true, cursor).untilOutcome();
     }
 
     /** Waits by polling, for resources that the environment's event stream does not cover. */
-    public static Result poll(Session session, WaitOptions options, Watched watched) {
+    public static Result poll(Session session, FollowOptions options, Watched watched) {
         Instant deadline = session.shell().clock().instant().plus(options.limit());
         return new Waiter(session, options, deadline, watched, false, 0).untilOutcome();
     }

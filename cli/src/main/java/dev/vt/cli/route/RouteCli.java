@@ -12,7 +12,7 @@ import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
 import java.util.List;
 
-/** Registers {@code vt routes}, {@code vt endpoints} and {@code vt hostname-reservations}. */
+/** Registers {@code vt routes}, {@code vt routes endpoints} and {@code vt routes reservations}. */
 public final class RouteCli implements ResourceProvider {
     public static final ResourceType ROUTE = ResourceType.inEnv(
                     "route",
@@ -58,18 +58,20 @@ public final class RouteCli implements ResourceProvider {
         commands.in(HelpGroup.NETWORKING)
                 .addParent("routes", "Route hostnames and ports to processes", RouteCli::addRoutesCommands)
                 .alias("route");
-        commands.in(HelpGroup.NETWORKING)
-                .addParent(
+        commands.extend(
+                "routes",
+                routes -> routes.addParent(
                         "endpoints",
                         "Show the public addresses of routes and their state",
-                        RouteCli::addEndpointsCommands)
-                .alias("endpoint");
-        commands.in(HelpGroup.NETWORKING)
-                .addParent(
-                        "hostname-reservations",
+                        RouteCli::addEndpointsCommands));
+        commands.movedTo("routes endpoints", "endpoints", "endpoint");
+        commands.extend(
+                "routes",
+                routes -> routes.addParent(
+                        "reservations",
                         "Manage unused hostnames that are reserved for their last org",
-                        RouteCli::addHostnameReservationsCommands)
-                .alias("hostname-reservation");
+                        RouteCli::addHostnameReservationsCommands));
+        commands.movedTo("routes reservations", "hostname-reservations", "hostname-reservation");
     }
 
     private static void addRoutesCommands(CommandSet routes) {
@@ -90,7 +92,7 @@ public final class RouteCli implements ResourceProvider {
     private static void addEndpointsCommands(CommandSet endpoints) {
         endpoints
                 .add("list", () -> new ListCommand(ENDPOINT))
-                .example("Show where an environment is reachable", "vt endpoints list --env prod");
+                .example("Show where an environment is reachable", "vt routes endpoints list --env prod");
         endpoints.add("describe", () -> new DescribeCommand(ENDPOINT));
     }
 

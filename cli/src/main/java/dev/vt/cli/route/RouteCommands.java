@@ -25,7 +25,8 @@ final class RouteCommands {
 
     private static List<Receipt.Next> next(Session session) {
         return List.of(new Receipt.Next(
-                "endpoints", "vt endpoints list --env " + session.target().env().str("name")));
+                "endpoints",
+                "vt routes endpoints list --env " + session.target().env().str("name")));
     }
 
     @Command(name = "create", description = "Route a hostname or port to a process")

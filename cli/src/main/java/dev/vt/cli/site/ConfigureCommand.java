@@ -1,6 +1,7 @@
 package dev.vt.cli.site;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.core.Units;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.job.JobWait;
 import dev.vt.cli.json.Doc;
@@ -23,13 +24,25 @@ final class ConfigureCommand extends VtCommand {
     @Parameters(paramLabel = SiteEnvRef.LABEL, description = SiteEnvRef.DESCRIPTION)
     private String name;
 
-    @Option(names = "--php-memory", paramLabel = "MB", description = "Memory limit of a PHP request")
+    @Option(
+            names = "--php-memory",
+            converter = Units.Mebibytes.class,
+            paramLabel = "MB",
+            description = "Memory limit of a PHP request")
     private @Nullable Integer memory;
 
-    @Option(names = "--php-upload", paramLabel = "MB", description = "Maximum size of an upload")
+    @Option(
+            names = "--php-upload",
+            converter = Units.Mebibytes.class,
+            paramLabel = "MB",
+            description = "Maximum size of an upload")
     private @Nullable Integer upload;
 
-    @Option(names = "--php-max-execution", paramLabel = "SECONDS", description = "Time limit of a PHP request")
+    @Option(
+            names = "--php-max-execution",
+            converter = Units.Seconds.class,
+            paramLabel = "SECONDS",
+            description = "Time limit of a PHP request")
     private @Nullable Integer maxExecution;
 
     @Option(names = "--php-workers", paramLabel = "N", description = "Maximum number of concurrent PHP requests")
@@ -97,7 +110,7 @@ final class ConfigureCommand extends VtCommand {
                 response,
                 activity,
                 "configured " + env.label(),
-                new Receipt.Next("get", "vt sites get " + env.label()));
+                new Receipt.Next("describe", "vt sites describe " + env.label()));
     }
 
     private @Nullable Boolean isOn(String flag, @Nullable String value) {

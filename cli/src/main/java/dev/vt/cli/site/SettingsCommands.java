@@ -3,6 +3,7 @@ package dev.vt.cli.site;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.core.Units;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.job.JobWait;
 import dev.vt.cli.json.Doc;
@@ -31,8 +32,8 @@ final class SettingsCommands {
         return session.target().orgPath() + "/site-settings";
     }
 
-    @Command(name = "get", description = "Show the settings that are set; credentials are never shown")
-    static final class Get extends VtCommand {
+    @Command(name = "show", description = "Show the settings that are set; credentials are never shown")
+    static final class Show extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc settings = session.api().get(path(session), "reading the site settings");
@@ -85,7 +86,11 @@ final class SettingsCommands {
                 description = "The plugin's credentials as 'name = value' lines, or - for stdin")
         private @Nullable String dns01File;
 
-        @Option(names = "--backup-retention-days", paramLabel = "N", description = "How long backups are retained")
+        @Option(
+                names = "--backup-retention-days",
+                converter = Units.Days.class,
+                paramLabel = "DAYS",
+                description = "How long backups are retained")
         private @Nullable Integer retentionDays;
 
         @Option(names = "--smtp-host", paramLabel = "HOST", description = "SMTP relay; a job applies it to each host")
@@ -159,7 +164,7 @@ final class SettingsCommands {
                             session,
                             response,
                             "changed " + String.join(", ", body.keySet()),
-                            new Receipt.Next("get", "vt sites settings get"))
+                            new Receipt.Next("show", "vt sites settings show"))
                     .print(session);
             return 0;
         }

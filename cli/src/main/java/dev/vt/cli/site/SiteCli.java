@@ -40,7 +40,8 @@ public final class SiteCli implements ResourceProvider {
         sites.add("create", SiteCommands.Create::new)
                 .example("Install WordPress", "vt sites create shop --domain shop.example.com --wait");
         sites.add("list", SiteCommands.ListSites::new);
-        sites.add("get", SiteCommands.Get::new).alias("describe");
+        sites.add("describe", SiteCommands.Describe::new);
+        sites.renamed("get", "describe");
         sites.add("configure", ConfigureCommand::new)
                 .example("Raise PHP limits", "vt sites configure shop --php-memory 512 --php-upload 128 --wait")
                 .example("Let staging send mail", "vt sites configure shop/staging --mail on --wait");
@@ -48,7 +49,8 @@ public final class SiteCli implements ResourceProvider {
         sites.add("delete", SiteCommands.Delete::new);
         sites.addParent("envs", "Manage staging environments and clones", SiteCli::addEnvCommands);
         sites.addParent("settings", "Manage the settings that all sites of an org share", settings -> {
-            settings.add("get", SettingsCommands.Get::new);
+            settings.add("show", SettingsCommands.Show::new);
+            settings.renamed("get", "show");
             settings.add("set", SettingsCommands.Change::new)
                     .example(
                             "Give every environment a preview URL",

@@ -125,9 +125,9 @@ final class SiteCommands {
         }
     }
 
-    @Command(name = "get", description = "Show the state, URL and settings of a site or one of its environments")
+    @Command(name = "describe", description = "Show the state, URL and settings of a site or one of its environments")
     @SuppressWarnings("NullAway.Init")
-    static final class Get extends VtCommand {
+    static final class Describe extends VtCommand {
         @Parameters(paramLabel = SiteEnvRef.LABEL, description = SiteEnvRef.DESCRIPTION)
         private String name;
 
@@ -160,7 +160,7 @@ final class SiteCommands {
                     response,
                     activity,
                     "reset " + env.label(),
-                    new Receipt.Next("get", "vt sites get " + env.label()));
+                    new Receipt.Next("describe", "vt sites describe " + env.label()));
         }
     }
 

@@ -2,6 +2,7 @@ package dev.vt.cli.site;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.vt.cli.core.Durations;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.error.CliError;
@@ -14,11 +15,10 @@ import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.ListCommand;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,19 +27,13 @@ import picocli.CommandLine.Parameters;
 
 /** The subcommands of {@code vt sites envs}. */
 final class SiteEnvCommands {
-    private static final Pattern LIFETIME = Pattern.compile("([1-9]\\d{0,4})([hd])");
-
     private SiteEnvCommands() {}
 
-    private static int hours(String lifetime) {
-        Matcher parts = LIFETIME.matcher(lifetime);
-        if (!parts.matches()) {
-            throw new CliException(CliError.usage(
-                    "invalid_argument",
-                    "'" + lifetime + "' is not a number of hours or days",
-                    "use for example --expires 12h or --expires 7d"));
-        }
-        return Integer.parseInt(parts.group(1)) * (parts.group(2).equals("d") ? 24 : 1);
+    /** The API counts whole hours. Rounding up means that a clone never expires earlier than requested. */
+    private static long hours(String lifetime) {
+        return Math.ceilDiv(
+                Durations.parse("--expires", lifetime).toMillis(),
+                Duration.ofHours(1).toMillis());
     }
 
     @Command(name = "list", description = "List environments")
@@ -88,7 +82,7 @@ final class SiteEnvCommands {
         @Option(
                 names = "--expires",
                 paramLabel = "DURATION",
-                description = "Delete the clone after this many hours or days, such as 12h (default: 7d)")
+                description = "Delete the clone after this long, rounded up to whole hours (default: 7d)")
         private @Nullable String expires;
 
         @Option(
@@ -183,7 +177,7 @@ final class SiteEnvCommands {
                     response,
                     activity,
                     "refreshed " + env.label(),
-                    new Receipt.Next("get", "vt sites get " + env.label()));
+                    new Receipt.Next("describe", "vt sites describe " + env.label()));
         }
     }
 
@@ -194,12 +188,12 @@ final class SiteEnvCommands {
                 names = "--expires",
                 required = true,
                 paramLabel = "DURATION",
-                description = "Hours or days from now, such as 12h or 7d")
+                description = "Time from now until the clone is deleted, rounded up to whole hours")
         private String expires;
 
         @Override
         protected int run(Session session) {
-            Map<String, Integer> body = Map.of("expires_in_hours", hours(expires));
+            Map<String, Long> body = Map.of("expires_in_hours", hours(expires));
             SiteEnvRef env = copy(session);
             Doc response = session.change("PUT", env.path() + "/expiry", body, "extending " + env.label());
             String sentence = "set " + env.label() + " to expire at "

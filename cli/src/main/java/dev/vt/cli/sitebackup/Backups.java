@@ -84,7 +84,7 @@ final class Backups {
                         session,
                         JobWait.withResource(response, job),
                         sentence + previous,
-                        new Receipt.Next("get", "vt sites get " + env.label()))
+                        new Receipt.Next("describe", "vt sites describe " + env.label()))
                 .withWarnings(warnings);
     }
 }

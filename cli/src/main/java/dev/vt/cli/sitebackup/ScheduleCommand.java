@@ -1,6 +1,7 @@
 package dev.vt.cli.sitebackup;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.core.Units;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.job.JobWait;
 import dev.vt.cli.json.Doc;
@@ -35,6 +36,7 @@ final class ScheduleCommand extends VtCommand {
 
     @Option(
             names = "--retention-days",
+            converter = Units.Days.class,
             paramLabel = "DAYS",
             description = "How long later backups are retained; 0 for the org's setting")
     private @Nullable Integer retentionDays;

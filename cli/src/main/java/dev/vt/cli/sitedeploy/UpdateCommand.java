@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code vt sites update}. */
+/** {@code vt sites updates apply}. */
 @Command(
         name = "update",
         description = "Update WordPress, plugins and themes after a backup; updates that break the site are left out")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The subcommands of {@code vt site-hosts}. */
+/** The subcommands of {@code vt sites hosts}. */
 final class SiteHostCommands {
     private SiteHostCommands() {}
 
@@ -86,8 +86,8 @@ final class SiteHostCommands {
                             session,
                             response,
                             "registered site host " + name,
-                            new Receipt.Next("check", "vt site-hosts check " + name),
-                            new Receipt.Next("provision", "vt site-hosts provision " + name + " --wait"))
+                            new Receipt.Next("check", "vt sites hosts check " + name),
+                            new Receipt.Next("provision", "vt sites hosts provision " + name + " --wait"))
                     .print(session);
             if (!session.globals().isJson() && !session.globals().isIds()) {
                 Doc host = response.get("resource");
@@ -117,7 +117,7 @@ final class SiteHostCommands {
                             session,
                             response,
                             "updated site host " + host,
-                            new Receipt.Next("check", "vt site-hosts check " + host))
+                            new Receipt.Next("check", "vt sites hosts check " + host))
                     .print(session);
             return 0;
         }

@@ -1,4 +1,4 @@
-/** {@code vt site-hosts}: the machines that run WordPress sites. */
+/** {@code vt sites hosts}: the machines that run WordPress sites. */
 @NullMarked
 package dev.vt.cli.sitehost;
 

@@ -116,7 +116,8 @@ final class TaskOutput {
             case "task" -> showWaiting(object.get("task"));
             case "done" -> {
                 if (!object.flag("complete")) {
-                    incomplete("node " + object.str("task.node_id") + " is unreachable, so output may be missing");
+                    incomplete("node " + session.labels().of(object.str("task.node_id"))
+                            + " is unreachable, so output may be missing");
                 }
                 result = new Result(object.get("task"), complete);
             }

@@ -5,6 +5,7 @@ import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Table;
+import dev.vt.kernel.DurationText;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,9 +32,10 @@ final class TopCommand extends VtCommand {
 
     @Override
     protected int run(Session session) {
-        if (!WINDOWS.contains(window)) {
-            throw usage("--window must be 15m, 1h or 6h");
-        }
+        window = WINDOWS.stream()
+                .filter(known -> DurationText.parse(known).equals(DurationText.parse(window)))
+                .findFirst()
+                .orElseThrow(() -> usage("--window must be 15m, 1h or 6h"));
         if (session.globals().isJson()) {
             session.print("vt.usage_series/v1", "items", fetch(session));
             return 0;

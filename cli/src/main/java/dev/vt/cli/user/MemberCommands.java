@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt members}: adds and removes org members and changes their roles. */
+/** {@code vt orgs members}: adds and removes org members and changes their roles. */
 final class MemberCommands {
     private MemberCommands() {}
 
@@ -44,7 +44,7 @@ final class MemberCommands {
                     session,
                     "added " + email + " as " + role,
                     response,
-                    List.of(new Receipt.Next("list", "vt members list")));
+                    List.of(new Receipt.Next("list", "vt orgs members list")));
             return 0;
         }
     }
@@ -111,8 +111,8 @@ final class MemberCommands {
         List<Doc> found =
                 session.api().list(ApiClient.path(path(session), "email", member), "finding member " + member);
         if (found.isEmpty()) {
-            throw new CliException(
-                    CliError.of("not_found", 4, "not_found", "there is no member '" + member + "'", "vt members list"));
+            throw new CliException(CliError.of(
+                    "not_found", 4, "not_found", "there is no member '" + member + "'", "vt orgs members list"));
         }
         return found.getFirst();
     }

@@ -10,7 +10,7 @@ import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
 import java.util.List;
 
-/** Registers {@code vt members} and {@code vt users}. */
+/** Registers {@code vt orgs members} and {@code vt users}. */
 public final class UserCli implements ResourceProvider {
     public static final ResourceType MEMBER = ResourceType.inOrg(
                     "member",
@@ -37,9 +37,11 @@ public final class UserCli implements ResourceProvider {
 
     @Override
     public void register(CommandRegistry commands) {
-        commands.in(HelpGroup.ACCESS)
-                .addParent("members", "Manage the members of an org and their roles", UserCli::addMembersCommands)
-                .alias("member");
+        commands.extend(
+                "orgs",
+                orgs -> orgs.addParent(
+                        "members", "Manage the members of an org and their roles", UserCli::addMembersCommands));
+        commands.movedTo("orgs members", "members", "member");
         commands.in(HelpGroup.ACCESS)
                 .addParent("users", "Manage the user accounts of the cluster", UserCli::addUsersCommands)
                 .alias("user");
@@ -49,7 +51,7 @@ public final class UserCli implements ResourceProvider {
         members.add("list", () -> new ListCommand(MEMBER));
         members.add("describe", () -> new DescribeCommand(MEMBER));
         members.add("add", MemberCommands.Add::new)
-                .example("Add a developer to the org", "vt members add ada@example.com --role developer");
+                .example("Add a developer to the org", "vt orgs members add ada@example.com --role developer");
         members.add("update", MemberCommands.Update::new);
         members.add("remove", MemberCommands.Remove::new);
     }

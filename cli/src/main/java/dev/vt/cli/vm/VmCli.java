@@ -11,7 +11,7 @@ import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
 import java.util.List;
 
-/** Registers {@code vt vms}, {@code vt templates} and {@code vt operations}. */
+/** Registers {@code vt vms}, {@code vt vms templates} and {@code vt vms operations}. */
 public final class VmCli implements ResourceProvider {
     public static final ResourceType VM = ResourceType.inCluster(
             "vm",
@@ -60,12 +60,13 @@ public final class VmCli implements ResourceProvider {
         commands.in(HelpGroup.VMS)
                 .addParent("vms", "Manage standalone VMs, each with a persistent disk", VmCli::addVmsCommands)
                 .alias("vm");
-        commands.in(HelpGroup.VMS)
-                .addParent("templates", "Manage VM templates", VmCli::addTemplatesCommands)
-                .alias("template");
-        commands.in(HelpGroup.VMS)
-                .addParent("operations", "Show and cancel operations on VM disks", VmCli::addOperationsCommands)
-                .alias("operation");
+        commands.extend("vms", vms -> vms.addParent("templates", "Manage VM templates", VmCli::addTemplatesCommands));
+        commands.movedTo("vms templates", "templates", "template");
+        commands.extend(
+                "vms",
+                vms -> vms.addParent(
+                        "operations", "Show and cancel operations on VM disks", VmCli::addOperationsCommands));
+        commands.movedTo("vms operations", "operations", "operation");
     }
 
     private static void addVmsCommands(CommandSet vms) {
@@ -76,8 +77,9 @@ public final class VmCli implements ResourceProvider {
                         "Create and start a VM from an image",
                         "vt vms create db --image registry.example.com/db:17 --memory 2Gi --start")
                 .example("Create a VM from a template", "vt vms create db-2 --template db-base");
-        vms.add("update", VmCommands.Update::new)
-                .example("Resize a stopped VM", "vt vms update db --cpu 2 --memory 4Gi");
+        vms.add("update", VmCommands.Update::new).example("Rename a VM", "vt vms update db --name db-old");
+        vms.add("resize", VmCommands.Resize::new)
+                .example("Resize a stopped VM", "vt vms resize db --cpu 2 --memory 4Gi");
         vms.add("delete", VmCommands.Delete::new);
         vms.add("start", () -> new VmCommands.ChangeState("start"));
         vms.add("stop", VmCommands.Stop::new);
@@ -88,11 +90,10 @@ public final class VmCli implements ResourceProvider {
                 .example("Open a shell", "vt vms console db")
                 .example("Run a command", "vt vms console db -- df -h");
         vms.add("logs", VmLogsCommand::new);
-        vms.add("snapshot", VmDiskCommands.Snapshot::new)
-                .example("Take a snapshot", "vt vms snapshot db --note 'before the upgrade'");
-        vms.add("snapshots", VmDiskCommands.Snapshots::new);
-        vms.add("delete-snapshot", VmDiskCommands.DeleteSnapshot::new);
-        vms.add("revert", VmDiskCommands.Revert::new);
+        vms.addParent("snapshots", "Manage the snapshots of a VM's disk", VmCli::addSnapshotsCommands);
+        vms.renamed("snapshot", "snapshots create");
+        vms.renamed("delete-snapshot", "snapshots delete");
+        vms.renamed("revert", "snapshots revert");
         vms.add("backup", VmBackupCommands.Create::new).example("Back up a VM now", "vt vms backup db --wait");
         vms.add("backups", VmBackupCommands.ListBackups::new);
         vms.add("delete-backup", VmBackupCommands.Delete::new);
@@ -104,12 +105,22 @@ public final class VmCli implements ResourceProvider {
                 .example("Move a VM to another node", "vt vms migrate db --to node-2");
     }
 
+    private static void addSnapshotsCommands(CommandSet snapshots) {
+        snapshots.add("list", VmDiskCommands.Snapshots::new);
+        snapshots
+                .add("create", VmDiskCommands.Snapshot::new)
+                .example("Take a snapshot", "vt vms snapshots create db --note 'before the upgrade'");
+        snapshots.add("revert", VmDiskCommands.Revert::new);
+        snapshots.add("delete", VmDiskCommands.DeleteSnapshot::new);
+        snapshots.fallBackTo("list");
+    }
+
     private static void addTemplatesCommands(CommandSet templates) {
         templates.add("list", () -> new ListCommand(TEMPLATE));
         templates.add("describe", () -> new DescribeCommand(TEMPLATE));
         templates
                 .add("create", VmDiskCommands.CreateTemplate::new)
-                .example("Create a template from the VM db", "vt templates create db-base --from db");
+                .example("Create a template from the VM db", "vt vms templates create db-base --from db");
         templates.add("update", VmCommands.UpdateTemplate::new);
         templates
                 .add("delete", () -> new DeleteCommand(TEMPLATE))

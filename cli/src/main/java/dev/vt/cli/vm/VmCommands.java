@@ -284,7 +284,25 @@ final class VmCommands {
             Doc response =
                     session.change("PATCH", "/v1/templates/" + template.str("id"), body, "changing template " + id);
             return Receipt.done(
-                    session, "updated template " + id, response, new Receipt.Next("list", "vt templates list"));
+                    session, "updated template " + id, response, new Receipt.Next("list", "vt vms templates list"));
+        }
+    }
+
+    @Command(name = "resize", description = "Change the CPU, memory or disk size of a stopped VM")
+    @SuppressWarnings("NullAway.Init")
+    static final class Resize extends VmCommand {
+        @Mixin
+        private SizeOptions size;
+
+        @Override
+        protected int run(Session session) {
+            Map<String, Object> resources = size.body();
+            if (resources.isEmpty()) {
+                throw usage("nothing to change: specify --cpu, --memory or --disk");
+            }
+            Doc response =
+                    session.change("PATCH", path(vm(session)), Map.of("resources", resources), "resizing VM " + id);
+            return Receipt.done(session, "resized VM " + id, response, describe(id));
         }
     }
 

@@ -77,7 +77,8 @@ final class VmDiskCommands {
                     "started a snapshot of VM " + name,
                     response,
                     new Receipt.Next(
-                            "revert", "vt vms revert " + name + " --to " + response.str("receipt.ids.snapshot")));
+                            "revert",
+                            "vt vms snapshots revert " + name + " --to " + response.str("receipt.ids.snapshot")));
         }
     }
 
@@ -244,7 +245,7 @@ final class VmDiskCommands {
             Doc response =
                     session.change("POST", "/v1/operations/" + id + "/cancel", null, "cancelling operation " + id);
             return Receipt.done(
-                    session, "cancelled operation " + id, response, new Receipt.Next("list", "vt operations list"));
+                    session, "cancelled operation " + id, response, new Receipt.Next("list", "vt vms operations list"));
         }
     }
 }

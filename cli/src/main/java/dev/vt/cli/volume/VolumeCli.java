@@ -84,12 +84,13 @@ public final class VolumeCli implements ResourceProvider {
         commands.in(HelpGroup.STORAGE)
                 .addParent("volumes", "Manage persistent disks for app processes", VolumeCli::addVolumesCommands)
                 .alias("volume");
-        commands.in(HelpGroup.STORAGE)
-                .addParent(
+        commands.extend(
+                "volumes",
+                volumes -> volumes.addParent(
                         "snapshots",
                         "Manage volume snapshots, which stay on the volume's node",
-                        VolumeCli::addSnapshotsCommands)
-                .alias("snapshot");
+                        VolumeCli::addSnapshotsCommands));
+        commands.movedTo("volumes snapshots", "snapshots", "snapshot");
         commands.in(HelpGroup.STORAGE)
                 .addParent(
                         "backups",
@@ -99,9 +100,11 @@ public final class VolumeCli implements ResourceProvider {
         commands.in(HelpGroup.STORAGE)
                 .addParent("restores", "Restore backups to new volumes", VolumeCli::addRestoresCommands)
                 .alias("restore");
-        commands.in(HelpGroup.STORAGE)
-                .addParent("moves", "Show and cancel moves of volumes between nodes", VolumeCli::addMovesCommands)
-                .alias("move");
+        commands.extend(
+                "volumes",
+                volumes -> volumes.addParent(
+                        "moves", "Show and cancel moves of volumes between nodes", VolumeCli::addMovesCommands));
+        commands.movedTo("volumes moves", "moves", "move");
     }
 
     private static void addVolumesCommands(CommandSet volumes) {
@@ -130,7 +133,7 @@ public final class VolumeCli implements ResourceProvider {
         snapshots.add("describe", () -> new DescribeCommand(SNAPSHOT));
         snapshots
                 .add("create", VolumeJobCommands.Snapshot::new)
-                .example("Take a snapshot", "vt snapshots create --volume data --note 'before the upgrade'");
+                .example("Take a snapshot", "vt volumes snapshots create --volume data --note 'before the upgrade'");
         snapshots.add("delete", () -> new DeleteCommand(SNAPSHOT));
     }
 

@@ -72,7 +72,7 @@ final class VolumeMoveCommands {
                     session.idempotencyKey(),
                     List.of(
                             new Receipt.Next("wait", "vt wait move " + move + " --for succeeded"),
-                            new Receipt.Next("cancel", "vt moves cancel " + move)));
+                            new Receipt.Next("cancel", "vt volumes moves cancel " + move)));
             return new StatusWait("move " + move, session.target().orgPath() + "/moves/" + move, "succeeded")
                     .finish(session, wait, receipt);
         }
@@ -139,7 +139,7 @@ final class VolumeMoveCommands {
                     VolumeCli.MOVE.collection().apply(session.target()) + "/" + id + "/cancel",
                     Map.of(),
                     "cancelling move " + id);
-            return done(session, "cancelled move " + id, response, new Receipt.Next("list", "vt moves list"));
+            return done(session, "cancelled move " + id, response, new Receipt.Next("list", "vt volumes moves list"));
         }
     }
 }

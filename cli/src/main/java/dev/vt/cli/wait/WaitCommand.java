@@ -14,9 +14,9 @@ import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceTypes;
 import dev.vt.cli.rollout.DeployWait;
 import dev.vt.cli.rollout.EnvWait;
+import dev.vt.cli.rollout.FollowOptions;
 import dev.vt.cli.rollout.ProcessStatus;
 import dev.vt.cli.rollout.StatusWait;
-import dev.vt.cli.rollout.WaitOptions;
 import dev.vt.cli.rollout.Waiter;
 import dev.vt.cli.vm.VmCli;
 import java.util.LinkedHashMap;
@@ -56,7 +56,15 @@ final class WaitCommand extends VtCommand {
     private String what;
 
     @Mixin
-    private WaitOptions options;
+    private FollowOptions options;
+
+    @Option(names = "--wait", hidden = true, description = "No effect: this command always waits")
+    @SuppressWarnings("UnusedVariable")
+    private boolean wait;
+
+    @Option(names = "--no-wait", hidden = true, description = "No effect: this command always waits")
+    @SuppressWarnings("UnusedVariable")
+    private boolean noWait;
 
     @Override
     protected int run(Session session) {

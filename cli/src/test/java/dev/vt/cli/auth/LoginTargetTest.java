@@ -17,7 +17,7 @@ class LoginTargetTest {
     }
 
     @Test
-    void anythingElseIsRefused() {
+    void anInvalidServerAddressIsRefused() {
         for (String text : List.of("", "ftp://host", "https://", "two words")) {
             assertThatThrownBy(() -> LoginTarget.url(text)).as(text).isInstanceOf(CliException.class);
         }

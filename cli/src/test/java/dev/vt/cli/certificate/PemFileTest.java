@@ -18,7 +18,7 @@ class PemFileTest {
     }
 
     @Test
-    void binaryFilesThatAreNoCertificatesAreRefused() {
+    void binaryFilesThatAreNotCertificatesAreRefused() {
         assertThatThrownBy(() -> PemFile.text("a.pfx", new byte[] {0x30, 3, 2, 1, 3}))
                 .isInstanceOfSatisfying(
                         CliException.class, e -> assertThat(e.error().fix()).contains("openssl pkcs12"));

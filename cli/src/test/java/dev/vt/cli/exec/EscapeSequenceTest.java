@@ -14,7 +14,7 @@ class EscapeSequenceTest {
     }
 
     @Test
-    void tildeDotAtALineStartIsTheWayOut() {
+    void tildeDotAtTheStartOfALineDisconnects() {
         assertThat(type("ls\r")).isEqualTo("ls\r");
         assertThat(type("~")).isEmpty();
         assertThat(escape.closed()).isFalse();
@@ -23,20 +23,20 @@ class EscapeSequenceTest {
     }
 
     @Test
-    void itWorksAsTheFirstKeys() {
+    void theEscapeSequenceWorksAtTheStartOfTheSession() {
         assertThat(type("~.")).isEmpty();
         assertThat(escape.closed()).isTrue();
     }
 
     @Test
-    void elsewhereTheyAreOnlyCharacters() {
+    void tildeDotWithinALineIsForwarded() {
         assertThat(type("a~.b\r")).isEqualTo("a~.b\r");
         assertThat(type("~x~.")).isEqualTo("~x~.");
         assertThat(escape.closed()).isFalse();
     }
 
     @Test
-    void twoTildesAreOne() {
+    void twoTildesSendOneTilde() {
         assertThat(type("~~.\r~")).isEqualTo("~.\r");
         assertThat(escape.closed()).isFalse();
     }

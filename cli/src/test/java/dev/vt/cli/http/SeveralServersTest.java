@@ -30,7 +30,7 @@ class SeveralServersTest {
     }
 
     @Test
-    void aServerThatDoesNotRunGivesWayToTheNext() throws IOException {
+    void anUnreachableServerFailsOverToTheNext() throws IOException {
         ApiClient api = client(unreachable() + "," + server("b", 200, "{\"name\": \"b\"}"));
         assertThat(api.get("/v1/version", "asking").str("name")).isEqualTo("b");
         assertThat(api.get("/v1/version", "asking").str("name")).isEqualTo("b");
@@ -39,7 +39,7 @@ class SeveralServersTest {
 
     /** A refused connection means that the request was never sent. */
     @Test
-    void soDoesACallThatMustNotBeRepeated() throws IOException {
+    void aRequestWithoutRetriesAlsoFailsOver() throws IOException {
         ApiClient api = client(unreachable() + ", " + server("b", 200, "{\"name\": \"b\"}") + "/");
         assertThat(api.post("/v1/auth/login", Map.of(), "signing in").str("name"))
                 .isEqualTo("b");
@@ -47,7 +47,7 @@ class SeveralServersTest {
 
     /** The kernel accepts connections for a paused server, which then never starts the TLS handshake. */
     @Test
-    void aPausedServerGivesWayBeforeTheRequestIsSent() throws IOException {
+    void aPausedServerIsSkippedBeforeTheRequestIsSent() throws IOException {
         try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             ApiClient api =
                     client("https://127.0.0.1:" + paused.getLocalPort() + "," + server("b", 200, "{\"name\": \"b\"}"));
@@ -57,7 +57,7 @@ class SeveralServersTest {
     }
 
     @Test
-    void aServerWithoutLeaderGivesWayToo() throws IOException {
+    void aServerWithoutALeaderFailsOverToTheNext() throws IOException {
         String problem = "{\"code\": \"no_leader\", \"title\": \"no leader\", \"retryable\": true}";
         ApiClient api = client(server("a", 503, problem) + "," + server("b", 200, "{\"name\": \"b\"}"));
         assertThat(api.get("/v1/version", "asking").str("name")).isEqualTo("b");
@@ -65,7 +65,7 @@ class SeveralServersTest {
     }
 
     @Test
-    void ifNobodyAnswersAllAreNamed() throws IOException {
+    void theErrorNamesAllServersIfNoneResponds() throws IOException {
         String first = unreachable();
         String second = unreachable();
         ApiClient api = client(first + "," + second).once();
@@ -75,7 +75,7 @@ class SeveralServersTest {
     }
 
     @Test
-    void oneThatAnswersSomethingElseIsNotCalledUnreachable() throws IOException {
+    void aServerWithAnUnexpectedResponseIsNotReportedAsUnreachable() throws IOException {
         String web = server("a", 200, "<html>");
         assertThatThrownBy(() -> client(web).get("/v1/version", "asking"))
                 .isInstanceOf(CliException.class)
@@ -84,7 +84,7 @@ class SeveralServersTest {
     }
 
     @Test
-    void oneThatAnswersSomethingElseGivesWayToTheNext() throws IOException {
+    void aServerWithAnUnexpectedResponseFailsOverToTheNext() throws IOException {
         ApiClient api = client(server("a", 200, "<html>") + "," + server("b", 200, "{\"name\": \"b\"}"));
         assertThat(api.get("/v1/version", "asking").str("name")).isEqualTo("b");
     }

@@ -18,7 +18,7 @@ class TokenCreateCommandTest {
     }
 
     @Test
-    void aWildcardStandsForTheHostOfTheApi() {
+    void aWildcardAddressIsReplacedByTheApiHost() {
         assertThat(address("0:0:0:0:0:0:0:0:9000")).isEqualTo("api:9000");
         assertThat(address("0.0.0.0:9000")).isEqualTo("api:9000");
     }

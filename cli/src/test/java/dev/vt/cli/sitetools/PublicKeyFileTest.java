@@ -25,7 +25,7 @@ class PublicKeyFileTest {
     }
 
     @Test
-    void otherContentIsRefusedByName() {
+    void otherContentIsRefusedWithItsKind() {
         Map.of(
                         "-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA",
                         "private key",

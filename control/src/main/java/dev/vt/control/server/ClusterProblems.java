@@ -26,7 +26,11 @@ final class ClusterProblems {
                         "vt cluster recovery status");
             case "orphans_found" ->
                 ActiveProblem.warning(
-                        code, Subject.CLUSTER, "the restore left orphans", condition.detail(), "vt orphans list");
+                        code,
+                        Subject.CLUSTER,
+                        "the restore left orphans",
+                        condition.detail(),
+                        "vt cluster orphans list");
             default -> ActiveProblem.warning(code, Subject.CLUSTER, condition.detail(), null, "vt cluster status");
         };
     }

@@ -5,6 +5,7 @@ import dev.vt.agent.node.AgentCommands;
 import dev.vt.agent.node.AgentOptions;
 import dev.vt.agent.node.NodeDrivers;
 import dev.vt.identity.ServerAddress;
+import dev.vt.manifest.Sizes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ public final class AgentRole {
             name = "enroll",
             description = {
                 "Join this node to a cluster.",
-                "Run it once, with a token from 'vt tokens create --kind node'."
+                "Run it once, with a token from 'vt nodes tokens create --kind node'."
             })
     static final class Enroll implements RoleCommand {
         @Mixin
@@ -98,7 +99,7 @@ public final class AgentRole {
                 required = true,
                 description =
                         "Directory with the guest kernel and init. The cluster can select a sibling bundle instead,"
-                                + " if it is signed by a key in DATA_DIR/kernel-keys. See 'vt kernel list'.")
+                                + " if it is signed by a key in DATA_DIR/kernel-keys. See 'vt cluster kernel list'.")
         Path kernelBundle = Path.of("");
 
         @Option(
@@ -289,10 +290,14 @@ public final class AgentRole {
     }
 
     static final class StandbyConverter implements ITypeConverter<StandbyShape> {
+        private static final Pattern MEMORY = Pattern.compile("(?<=^memory=|,memory=)[^,]*");
+
+        /** The agent parses only {@code Mi} and {@code Gi}, so other spellings of a size are converted first. */
         @Override
         public StandbyShape convert(String text) {
             try {
-                return StandbyShape.parse(text);
+                return StandbyShape.parse(MEMORY.matcher(text)
+                        .replaceAll(size -> Sizes.text(Sizes.parse(size.group()).orElse(0))));
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }

@@ -28,7 +28,7 @@ public final class EdgeRole {
             name = "enroll",
             description = {
                 "Join this edge to a cluster.",
-                "Run it once, with a token from 'vt tokens create --kind edge'."
+                "Run it once, with a token from 'vt nodes tokens create --kind edge'."
             })
     static final class Enroll implements RoleCommand {
         @Mixin

@@ -23,7 +23,7 @@ final class EnrollFlags {
             paramLabel = "FILE",
             required = true,
             description = "Cluster CA certificate (ca.pem in a server's data directory), or the sha256:... fingerprint"
-                    + " that 'vt tokens create' prints.")
+                    + " that 'vt nodes tokens create' prints.")
     String ca = "";
 
     @Option(

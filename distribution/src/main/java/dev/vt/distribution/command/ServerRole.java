@@ -259,7 +259,7 @@ public final class ServerRole {
                 names = "--token-file",
                 paramLabel = "FILE",
                 required = true,
-                description = "File that contains an enrollment token from 'vt tokens create --kind server'.")
+                description = "File that contains an enrollment token from 'vt nodes tokens create --kind server'.")
         @Nullable
         String tokenFile;
 

@@ -150,7 +150,7 @@ final class Members {
             if (!result.ok()) {
                 throw new SetupException(
                         "cannot enroll at " + enrollment.server() + ": " + result.error(),
-                        "if the name is taken, add --name NAME; for a new token, run on a signed-in machine: vt tokens create");
+                        "if the name is taken, add --name NAME; for a new token, run on a signed-in machine: vt nodes tokens create");
             }
         } finally {
             Files.deleteIfExists(tokenFile);

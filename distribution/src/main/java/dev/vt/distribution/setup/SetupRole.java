@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
             "Set up this machine as a new cluster, or add it to one. Run it as root; it is safe to repeat.",
             "",
             "A new cluster has a server, an agent and an edge, and your client is signed in to it. To add a machine, run the"
-                    + " command that 'vt tokens create' prints. To add servers, start with --add-servers."
+                    + " command that 'vt nodes tokens create' prints. To add servers, start with --add-servers."
         })
 public final class SetupRole implements RoleCommand {
     private static final int MAX_NEW_SERVERS = 6;
@@ -293,7 +293,7 @@ public final class SetupRole implements RoleCommand {
         if (edge && !Members.isEnrolled(Service.AGENT)) {
             throw new SetupException(
                     "an edge needs an agent on its machine",
-                    "first run the command that this prints: vt tokens create");
+                    "first run the command that this prints: vt nodes tokens create");
         }
         String ca = Objects.requireNonNull(fingerprint).toLowerCase(Locale.ROOT);
         Members.Enrollment enrollment =

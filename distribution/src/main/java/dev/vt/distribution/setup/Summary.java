@@ -43,8 +43,9 @@ record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, Li
             if (!cluster.loginCommand().equals(cluster.fingerprintLoginCommand())) {
                 out.println("or, without DNS:\n  " + cluster.fingerprintLoginCommand());
             }
-            out.println("\nAdd a machine (the token works once, for an hour; 'vt tokens create' prints another):\n  "
-                    + cluster.joinCommand());
+            out.println(
+                    "\nAdd a machine (the token works once, for an hour; 'vt nodes tokens create' prints another):\n  "
+                            + cluster.joinCommand());
             out.println(
                     "\nAdd two servers, so that the cluster survives the loss of one:\n  sudo vt setup --add-servers 2");
             out.println("\nCopy " + cluster.masterKey() + " to a safe place. Backups cannot be restored without it.");

@@ -124,6 +124,12 @@ class RoleCommandLineTest {
     }
 
     @Test
+    void aStandbyShapeTakesEverySpellingOfASize() {
+        AgentRole.StandbyConverter converter = new AgentRole.StandbyConverter();
+        assertThat(converter.convert("count=2,memory=0.25G")).isEqualTo(converter.convert("memory=256Mi,count=2"));
+    }
+
+    @Test
     void allProblemsAreReportedTogether() {
         assertThat(problems("server run --liste --dev --listen 192.0.2.1:80 --grpc-listen x --postgres-url db"
                         + " --mode raft --mode direct"))

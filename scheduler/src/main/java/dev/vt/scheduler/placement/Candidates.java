@@ -88,7 +88,8 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                         left,
                         node -> node.id().equals(only),
                         Reasons.OTHER_NODE_REQUIRED,
-                        node -> "the VM must be placed on " + only);
+                        node -> "the VM must be placed on "
+                                + snapshot.node(only).map(NodeView::name).orElse(only));
             }
             left = keep(left, NodeView::acceptsWork, Reasons.NO_NODES_ACTIVE, Source::unavailable);
             if (left.isEmpty()) {
@@ -126,9 +127,11 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                         left,
                         node -> node.capabilities().contains(capability),
                         Reasons.MISSING_PREFIX + capability,
-                        node -> "no driver of the node has " + capability);
+                        node -> MissingCapability.of(capability).onNode(node.name()));
                 if (left.isEmpty()) {
-                    return blocked(Reasons.MISSING_PREFIX + capability, "no active node has " + capability);
+                    return blocked(
+                            Reasons.MISSING_PREFIX + capability,
+                            MissingCapability.of(capability).onAllNodes());
                 }
             }
             if (spec.inPlace()) {

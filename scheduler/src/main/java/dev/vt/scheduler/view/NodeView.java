@@ -7,6 +7,7 @@ import java.util.Map;
 /**
  * A node and its resource usage.
  *
+ * @param name for messages that only operators read
  * @param flapping its health changed too often
  * @param clockSkew its clock is off
  * @param fenced it is confirmed to run nothing
@@ -20,6 +21,7 @@ import java.util.Map;
  */
 public record NodeView(
         String id,
+        String name,
         NodeState state,
         NodeHealth health,
         boolean flapping,
@@ -46,14 +48,19 @@ public record NodeView(
         return with(drivers, used.plus(resources), instances + workloads);
     }
 
-    public NodeView withoutDriver(String name) {
+    public NodeView withoutDriver(String driverName) {
         return with(
-                drivers.stream().filter(driver -> !driver.name().equals(name)).toList(), used, instances);
+                drivers.stream()
+                        .filter(driver -> !driver.name().equals(driverName))
+                        .toList(),
+                used,
+                instances);
     }
 
     private NodeView with(List<DriverView> newDrivers, Resources newUsed, int newInstances) {
         return new NodeView(
                 id,
+                name,
                 state,
                 health,
                 flapping,

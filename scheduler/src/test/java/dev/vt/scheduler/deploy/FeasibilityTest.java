@@ -28,6 +28,7 @@ class FeasibilityTest {
         Resources physical = new Resources(2_000, memoryMib * MIB, 10_000 * MIB);
         return new NodeView(
                 "node_" + zone,
+                "node_" + zone,
                 state,
                 NodeHealth.OFFLINE,
                 false,

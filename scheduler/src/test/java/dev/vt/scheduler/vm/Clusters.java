@@ -24,6 +24,7 @@ final class Clusters {
     static NodeView node(String id, long memoryGib, Map<String, String> labels, NodeState state) {
         return new NodeView(
                 id,
+                id,
                 state,
                 NodeHealth.ONLINE,
                 false,

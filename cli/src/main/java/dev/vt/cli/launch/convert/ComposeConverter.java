@@ -127,7 +127,8 @@ final class ComposeConverter {
                 .or(() -> build.text("context"))
                 .filter(context -> !context.matches("\\./?"))
                 .ifPresent(context -> out.skip(
-                        service.path("build"), "vt builds the directory of vt.toml, so it must be in " + context));
+                        service.path("build"),
+                        "the build context is the directory of vt.toml, so that file must be in " + context));
         BuildSettings.report(out, build, "target");
     }
 
@@ -156,7 +157,8 @@ final class ComposeConverter {
         items(service, "volumes").forEach(volume -> volume(service.path("volumes"), volume, process));
         if (service.peek("healthcheck") != null) {
             service.use("healthcheck");
-            out.skip(service.path("healthcheck"), "vt checks a TCP port or an HTTP path, and runs no command");
+            out.skip(
+                    service.path("healthcheck"), "a health check uses a TCP port or an HTTP path, and runs no command");
         }
         service.use("container_name");
     }

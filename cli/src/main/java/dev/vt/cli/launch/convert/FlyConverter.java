@@ -134,7 +134,7 @@ final class FlyConverter {
     private void service(Section service) {
         if ("udp".equals(service.peek("protocol"))) {
             service.useAll();
-            out.skip(service.path("protocol"), "vt does not route UDP");
+            out.skip(service.path("protocol"), "UDP routes are not supported");
             return;
         }
         service.use("protocol");
@@ -170,7 +170,7 @@ final class FlyConverter {
         Object autoStop = service.peek("auto_stop_machines");
         service.use("auto_start_machines", "auto_stop_machines");
         if (autoStop != null && !autoStop.equals(false) && !autoStop.equals("off")) {
-            out.skip(service.path("auto_stop_machines"), "vt does not stop idle instances");
+            out.skip(service.path("auto_stop_machines"), "idle instances are not stopped");
         }
     }
 

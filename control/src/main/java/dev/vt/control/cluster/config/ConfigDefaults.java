@@ -34,7 +34,7 @@ final class ConfigDefaults {
                         key.path(),
                         "its new default, " + key.defaultValue() + ", "
                                 + (conflicting.contains(key)
-                                        ? "conflicts with a key that is set; see: vt config get --set"
+                                        ? "conflicts with a key that is set; see: vt config show --set"
                                         : "applies once all servers run this version")))
                 .toList();
     }

@@ -208,7 +208,7 @@ public final class Families {
             gauge("vt_ipam_used_ratio", "Fraction of an address pool that is allocated or in cooldown", "pool");
     public static final Family NETWORK_CONDITIONS = gauge(
             "vt_network_conditions",
-            "Network conditions that need an operator's attention; see vt overlay matrix",
+            "Network conditions that need an operator's attention; see vt cluster overlay matrix",
             "code");
     public static final Family WORKLOAD_LOG_DROPPED = gauge(
             "vt_workload_log_dropped",

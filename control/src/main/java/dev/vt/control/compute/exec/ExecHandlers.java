@@ -385,7 +385,7 @@ final class ExecHandlers {
 
     private static ProblemException tooMany() {
         return new ProblemException(Problem.of(ErrorCode.EXEC_LIMIT, "too many sessions are open")
-                .withHint("vt exec-sessions list, then: vt exec revoke ID"));
+                .withHint("vt instances sessions list, then: vt exec revoke ID"));
     }
 
     private static ExecRequest request(Call call, ExecTarget target, Grant body) {

@@ -66,7 +66,7 @@ public final class HaStatuses implements VmHaLookup {
         for (Disk disk : Disks.leftBehindBy(handle, vm.id())) {
             warnings.add("disk " + disk.name() + " was not in the restored backup, so it "
                     + (disk.lost() ? "was lost with its node" : "is detached and still on the previous node")
-                    + " (vt disks describe " + disk.name() + ")");
+                    + " (vt vms disks describe " + disk.name() + ")");
         }
         VmRestore restore = vm.restore();
         Optional<RestorePoint> backup = restore == null ? backups.latest(handle, vm.id()) : Optional.of(restore.from());

@@ -97,7 +97,7 @@ final class IpamHandlers {
                                         nodes.isEmpty()
                                                 ? "the address belongs to " + held.ownerId()
                                                 : "node " + nodes.getFirst() + " still has the address")
-                                .withHint("vt ipam describe " + address));
+                                .withHint("vt cluster ipam describe " + address));
                         return;
                     }
                     draft.require(new Precondition.Row("ipam", address, held.lastEventId()))

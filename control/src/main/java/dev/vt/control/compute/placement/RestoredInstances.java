@@ -91,7 +91,7 @@ public final class RestoredInstances {
                                     + (held.hasVolumes()
                                             ? "it uses a volume"
                                             : "its deploy or task was lost in the restore"))
-                    .withHint("repeat the deploy if it was lost, then: vt orphans delete " + id));
+                    .withHint("repeat the deploy if it was lost, then: vt cluster orphans delete " + id));
             return;
         }
         Instance sibling = found.get();

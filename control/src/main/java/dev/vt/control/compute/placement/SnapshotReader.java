@@ -454,6 +454,7 @@ final class SnapshotReader {
         inventory.path("drivers").forEach(driver -> drivers.add(driver(driver)));
         return new NodeView(
                 node.id(),
+                node.name(),
                 NodeState.of(node.state().wire()),
                 NodeHealth.of(node.health().wire()),
                 conditions.flapping(node.id()),

@@ -150,22 +150,28 @@ public final class VmPlacements {
                 return found;
             }
             boolean hasDisk = vm != null && only.equals(vm.nodeId());
-            return new Explanation(onNode(only, hasDisk, blocked, found.of(only).orElse(null)), found.nodes());
+            String name = planner.nodes().stream()
+                    .filter(node -> node.id().equals(only))
+                    .map(NodeView::name)
+                    .findFirst()
+                    .orElse(only);
+            return new Explanation(onNode(name, hasDisk, blocked, found.of(only).orElse(null)), found.nodes());
         }
 
         /** Replaces the reason for all nodes with the more precise one for the only node that was considered. */
         private static Placement onNode(
-                String nodeId, boolean hasDisk, Placement.Blocked blocked, Explanation.@Nullable Verdict verdict) {
+                String node, boolean hasDisk, Placement.Blocked blocked, Explanation.@Nullable Verdict verdict) {
             String reason = blocked.reason();
             String detail = verdict instanceof Explanation.Rejected rejected ? rejected.detail() : blocked.detail();
             if (hasDisk && (reason.equals(Reasons.NO_NODES_ACTIVE) || reason.equals(Reasons.NO_NODE_DRIVER))) {
                 return new Placement.Blocked(
-                        HOME_OFFLINE, nodeId + " has the VM's disk but currently accepts no workloads");
+                        HOME_OFFLINE,
+                        node + " has the VM's disk but currently accepts no workloads; see vt nodes describe " + node);
             }
             return reason.equals(Reasons.NO_NODES_ACTIVE)
                     ? new Placement.Blocked(
-                            NODE_UNAVAILABLE, nodeId + ": " + (verdict == null ? "the node does not exist" : detail))
-                    : new Placement.Blocked(reason, nodeId + ": " + detail);
+                            NODE_UNAVAILABLE, node + ": " + (verdict == null ? "the node does not exist" : detail))
+                    : new Placement.Blocked(reason, detail.startsWith(node + " ") ? detail : node + ": " + detail);
         }
     }
 }

@@ -61,7 +61,7 @@ public final class Policies {
 
     private static Problem missing(String name) {
         return Problem.of(ErrorCode.NOT_FOUND, "placement policy " + name + " does not exist")
-                .withHint("vt policies list");
+                .withHint("vt placement policies list");
     }
 
     /**

@@ -93,7 +93,7 @@ final class DrainPlanner {
                     new MovableVm.Obstacle(
                             "migration_failed",
                             failed.size() + " migrations failed",
-                            "vt operations describe " + failed.getFirst().operationId()));
+                            "vt vms operations describe " + failed.getFirst().operationId()));
         }
         if (!failed.isEmpty() && now.isBefore(failed.getFirst().at().plus(RETRY_AFTER))) {
             return new Waiting(

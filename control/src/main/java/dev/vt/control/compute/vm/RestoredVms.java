@@ -41,7 +41,7 @@ public final class RestoredVms {
     static Problem moved(String name) {
         return Problem.of(
                         ErrorCode.VM_STATE, "VM " + name + " moved to another node after the backup that was restored")
-                .withHint("vt orphans adopt " + name);
+                .withHint("vt cluster orphans adopt " + name);
     }
 
     /** Returns all VMs and templates that are not completely deleted. */
@@ -91,7 +91,8 @@ public final class RestoredVms {
         }
         String detail = foundOn == null
                 ? "its node does not have it; it was deleted or moved after the backup that was restored"
-                : "it is on node " + foundOn + " and may be running; to manage it again: vt orphans adopt " + vm.name();
+                : "it is on node " + foundOn + " and may be running; to manage it again: vt cluster orphans adopt "
+                        + vm.name();
         draft.expect(vm.key(), vm.row().resourceVersion());
         interrupt(draft, vm);
         draft.append(Vm.encode(vm.id(), VmEvent.StatusChanged.own(VmStatus.ERROR, reason, detail)));
@@ -115,7 +116,7 @@ public final class RestoredVms {
             draft.refuse(Problem.of(
                             ErrorCode.INVALID_STATE,
                             "the node has only the disk of " + id + ", as for a template, so it cannot be adopted")
-                    .withHint("vt orphans delete " + id));
+                    .withHint("vt cluster orphans delete " + id));
             return;
         }
         VmDefinition definition = definition(name == null ? spec.processType() : name, spec);
@@ -123,7 +124,7 @@ public final class RestoredVms {
                 .require(
                         new Precondition.Claim(Vm.nameScope(false), definition.name(), Vm.key(id)),
                         Problem.of(ErrorCode.NAME_TAKEN, "another VM is already named " + definition.name())
-                                .withHint("vt orphans adopt " + id + " --name " + definition.name() + "-2"))
+                                .withHint("vt cluster orphans adopt " + id + " --name " + definition.name() + "-2"))
                 .append(Vm.encode(id, new VmEvent.Created(definition)));
         if (Objects.requireNonNull(spec.boot()).nested()) {
             draft.append(Vm.encode(id, new VmEvent.NestedSet(true)));

@@ -86,7 +86,7 @@ final class TemplateHandlers {
                                             ErrorCode.IN_USE,
                                             "a template has only a root disk, but VM " + vm.name() + " has disk "
                                                     + disk.name() + " attached")
-                                    .withHint("vt disks detach " + disk.name())));
+                                    .withHint("vt vms disks detach " + disk.name())));
                     String id = draft.newId(VmOperation.TEMPLATE);
                     String operation = draft.newId("op");
                     draft.expect(vm.key(), vm.row().resourceVersion())

@@ -129,8 +129,8 @@ final class VmDecider {
                         ErrorCode.VM_BUSY,
                         "the VM is busy with " + operation.id() + " ("
                                 + operation.kind().word() + ")")
-                .withHint("wait for it: vt wait operation " + operation.id() + ", or cancel it: vt operations cancel "
-                        + operation.id())
+                .withHint("wait for it: vt wait operation " + operation.id()
+                        + ", or cancel it: vt vms operations cancel " + operation.id())
                 .withDetails(Map.of(
                         "operation_id", operation.id(), "kind", operation.kind().word())));
     }
@@ -346,7 +346,7 @@ final class VmDecider {
         if (live.vm().isProtected()) {
             return Decision.refuse(
                     Problem.of(ErrorCode.VM_PROTECTED, "VM " + live.vm().name() + " is protected")
-                            .withHint((live.vm().isTemplate() ? "vt templates update " : "vt vms update ")
+                            .withHint((live.vm().isTemplate() ? "vt vms templates update " : "vt vms update ")
                                     + live.vm().name() + " --unprotect"));
         }
         boolean idle = live.status() == VmStatus.STOPPED || live.status() == VmStatus.ERROR;

@@ -169,7 +169,7 @@ final class VmDiskHandlers {
                 .orElseThrow(() -> new ProblemException(Problem.of(
                                 ErrorCode.NOT_FOUND,
                                 "VM " + vm.name() + " has no such snapshot, or the snapshot is not complete")
-                        .withHint("vt vms snapshots " + vm.name())));
+                        .withHint("vt vms snapshots list " + vm.name())));
     }
 
     private Reply revert(Call call) {

@@ -163,11 +163,13 @@ public final class VmMoves {
             return new MovableVm.Obstacle(
                     "template",
                     "a template cannot be migrated",
-                    "if it is no longer needed: vt templates delete " + name);
+                    "if it is no longer needed: vt vms templates delete " + name);
         }
         if (hasSnapshots) {
             return new MovableVm.Obstacle(
-                    "has_snapshots", "a VM with snapshots cannot be migrated", "delete them: vt vms snapshots " + name);
+                    "has_snapshots",
+                    "a VM with snapshots cannot be migrated",
+                    "delete them: vt vms snapshots list " + name);
         }
         return switch (vm.status()) {
             case PAUSED ->
@@ -293,7 +295,7 @@ public final class VmMoves {
                 draft, vm.id(), vm.state(), new VmCommand.Begin(VmOperation.migrate(operationId, nodeId), null));
         if (operations.newestSnapshot(vm.id()).isPresent()) {
             draft.refuse(Problem.of(ErrorCode.IN_USE, "a VM with snapshots cannot be migrated")
-                    .withHint("delete them: vt vms snapshots " + vm.name()));
+                    .withHint("delete them: vt vms snapshots list " + vm.name()));
         } else if (operations.isIncoming(vm.id(), nodeId).isPresent()) {
             draft.refuse(
                     Problem.of(ErrorCode.IN_USE, "the target node has not yet freed its previous copy of the VM's disk")

@@ -106,7 +106,7 @@ record VmOverview(StateReader state, Vms vms, VmOperations operations, Clock clo
                                 subject(vm),
                                 "the " + operation.kind() + " operation on " + vm.name() + " failed",
                                 ActiveProblem.cause(operation.detail(), operation.reasonCode()),
-                                "vt operations describe " + operation.row().id()))
+                                "vt vms operations describe " + operation.row().id()))
                         .stream())
                 .toList();
     }
@@ -121,7 +121,7 @@ record VmOverview(StateReader state, Vms vms, VmOperations operations, Clock clo
                         false,
                         operation.detail(),
                         operation.row().createdAt(),
-                        "vt operations describe " + operation.row().id()))
+                        "vt vms operations describe " + operation.row().id()))
                 .toList();
     }
 }

@@ -65,7 +65,7 @@ public final class Disks {
                         Subject.inCluster(Subject.Kind.DISK, disk.id(), disk.name()),
                         "the data of disk " + disk.name() + " was lost with its node",
                         null,
-                        "vt disks describe " + disk.id()))
+                        "vt vms disks describe " + disk.id()))
                 .list();
     }
 
@@ -122,8 +122,8 @@ public final class Disks {
                 .require(
                         new Precondition.Claim(NAME_SCOPE, created.name(), Disk.key(id)),
                         Problem.of(ErrorCode.NAME_TAKEN, "another disk is already named " + created.name())
-                                .withHint(
-                                        "choose another name, or delete that disk: vt disks delete " + created.name()))
+                                .withHint("choose another name, or delete that disk: vt vms disks delete "
+                                        + created.name()))
                 .append(encode(id, created))
                 .change(Change.create("disk", id, created.name()));
         return id;

@@ -54,8 +54,8 @@ public final class RestoredDisks {
         } else if (known.row().deleted() || known.attachment() != null) {
             draft.refuse(
                     Problem.of(ErrorCode.INVALID_STATE, "disk " + known.name() + " was deleted, or is attached to a VM")
-                            .withHint("detach it: vt disks detach " + known.name()
-                                    + "; or delete this copy: vt orphans delete " + id));
+                            .withHint("detach it: vt vms disks detach " + known.name()
+                                    + "; or delete this copy: vt cluster orphans delete " + id));
             return;
         } else {
             draft.expect(Disk.key(id), known.row().resourceVersion());

@@ -54,7 +54,7 @@ final class NetworkDecider {
         return Decision.refuse(Problem.of(
                         ErrorCode.NETWORK_IN_USE,
                         "the network still has VMs: " + live.members().size())
-                .withHint("vt networks leave " + live.network().name() + " "
+                .withHint("vt vms networks leave " + live.network().name() + " "
                         + live.members().getFirst().vmId()));
     }
 

@@ -239,7 +239,7 @@ final class NetworkHandlers {
                 draft.refuse(Problem.of(
                                 ErrorCode.INVALID_STATE,
                                 "the VM has no free slot: data disks and joined networks share " + DataDisk.SLOTS)
-                        .withHint("vt disks detach " + disks.getLast().name()));
+                        .withHint("vt vms disks detach " + disks.getLast().name()));
             }
             draft.require(new Precondition.Alive(vm.key()), ErrorCode.NOT_FOUND, "the VM was deleted")
                     .change(Change.update(

@@ -90,7 +90,7 @@ final class ClusterChecks {
             found.add(Check.warn(
                     "voters",
                     "the cluster has " + voters + " of the 3 voters that it needs to survive the loss of a server",
-                    "add a server: vt tokens create --kind server"));
+                    "add a server: vt nodes tokens create --kind server"));
         } else if (voters % 2 == 0) {
             found.add(Check.warn(
                     "voters",
@@ -102,7 +102,8 @@ final class ClusterChecks {
 
     private static List<Check> nodes(Facts facts) {
         if (facts.nodes().isEmpty()) {
-            return List.of(Check.warn("nodes", "there is no active node", "add a node: vt tokens create --kind node"));
+            return List.of(
+                    Check.warn("nodes", "there is no active node", "add a node: vt nodes tokens create --kind node"));
         }
         List<Check> found = facts.nodes().stream()
                 .filter(node -> node.health() != Health.ONLINE)

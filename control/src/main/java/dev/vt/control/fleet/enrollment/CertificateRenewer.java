@@ -202,7 +202,7 @@ public final class CertificateRenewer {
                             ErrorCode.UNAUTHORIZED,
                             "the certificate expired more than " + GRACE.toDays()
                                     + " days ago; the machine must enroll again")
-                    .withHint("create a token with vt tokens create, and enroll again"));
+                    .withHint("create a token with vt nodes tokens create, and enroll again"));
         }
         // Limits renewals so that a key holder cannot flood the event log. A certificate from a CA that no longer
         // issues can be replaced early, once.

@@ -53,6 +53,6 @@ final class EnrollmentDecider {
      */
     static Problem invalid() {
         return Problem.of(ErrorCode.TOKEN_INVALID, "the enrollment token is not valid")
-                .withHint("ask an operator for a new one: vt tokens create --kind KIND");
+                .withHint("ask an operator for a new one: vt nodes tokens create --kind KIND");
     }
 }

@@ -160,7 +160,7 @@ final class NodeDecider {
         return key.isChanging(now)
                 ? Decision.refuse(
                         Problem.of(ErrorCode.ROTATION_IN_PROGRESS, "a key rotation is already in progress on this node")
-                                .withHint("vt overlay matrix"))
+                                .withHint("vt cluster overlay matrix"))
                 : Decision.accept(new NodeEvent.OverlayKeyRequested(Math.addExact(key.generation(), 1)));
     }
 

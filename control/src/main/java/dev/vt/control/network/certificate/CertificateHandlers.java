@@ -211,6 +211,6 @@ final class CertificateHandlers {
     private static ProblemException noRoute(String hostname) {
         return new ProblemException(
                 Problem.of(ErrorCode.NOT_FOUND, "the environment serves no HTTP route for " + hostname)
-                        .withHint("vt endpoints list"));
+                        .withHint("vt routes endpoints list"));
     }
 }

@@ -118,7 +118,8 @@ record CertificateStatus(
                     : new Verdict(failed, last.reason().wire(), last.detail());
         }
         if (issuer instanceof Issuer.Acme && recipients.stream().noneMatch(Recipient::bound)) {
-            return new Verdict(working, "no_edge", "waiting for an edge that serves the route; see vt endpoints list");
+            return new Verdict(
+                    working, "no_edge", "waiting for an edge that serves the route; see vt routes endpoints list");
         }
         return new Verdict(working, null, last == null ? null : "trying again after: " + last.detail());
     }

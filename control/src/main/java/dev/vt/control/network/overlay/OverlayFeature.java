@@ -42,7 +42,11 @@ public final class OverlayFeature implements Feature {
                 Access.operator("cluster:read"),
                 () -> watch.conditions().stream()
                         .map(condition -> ActiveProblem.warning(
-                                condition.code(), Subject.CLUSTER, condition.detail(), null, "vt overlay matrix"))
+                                condition.code(),
+                                Subject.CLUSTER,
+                                condition.detail(),
+                                null,
+                                "vt cluster overlay matrix"))
                         .toList()));
     }
 

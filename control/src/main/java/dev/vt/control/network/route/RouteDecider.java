@@ -133,7 +133,7 @@ final class RouteDecider {
         }
         if (route.ipv4().equals("required") && !facts.ipv4Enabled()) {
             return Problem.of(ErrorCode.IPV4_NOT_ENABLED, "the environment has no IPv4 address")
-                    .withHint("vt ipv4 enable, or ipv4 = \"also\"");
+                    .withHint("vt envs ipv4 enable, or ipv4 = \"also\"");
         }
         return null;
     }

@@ -61,7 +61,7 @@ record RouteOverview(StateReader state, Clock clock) {
                         Subject.env(route.row().owner()),
                         "the route for " + name + " is not served",
                         Objects.requireNonNullElse(endpoint.cause(), reason.detail()),
-                        "vt endpoints describe " + route.id()))
+                        "vt routes endpoints describe " + route.id()))
                 : Optional.empty();
     }
 }

@@ -51,7 +51,7 @@ public final class Backups {
     static final int NOT_CLEAN = 9;
     static final String DATABASE = "vt";
     static final String AFTER_RESTORE =
-            "then: vt cluster recovery status, and vt orphans list; nothing is allocated until the nodes have reported";
+            "then: vt cluster recovery status, and vt cluster orphans list; nothing is allocated until the nodes have reported";
 
     private final PrintStream out;
     private final PrintStream err;

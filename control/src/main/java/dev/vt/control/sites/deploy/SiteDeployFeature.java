@@ -142,7 +142,7 @@ public final class SiteDeployFeature implements Feature {
             SiteEnv env = envs.require(call);
             if (!env.installed()) {
                 throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, env.label() + " is not installed yet")
-                        .withHint("vt sites get " + env.label()));
+                        .withHint("vt sites describe " + env.label()));
             }
             return Reply.ok(RecordJson.write(shell.query(env, name, new NoFields(), response)));
         };

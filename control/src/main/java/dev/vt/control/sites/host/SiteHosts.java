@@ -72,7 +72,7 @@ public final class SiteHosts extends ResourceQueries<SiteHost> {
             Subject subject = new Subject(
                     Subject.Kind.SITE_HOST, host.id(), host.name(), host.row().owner());
             String name = "site host " + host.name();
-            String fix = "vt site-hosts check " + host.name();
+            String fix = "vt sites hosts check " + host.name();
             if (host.status() == HostStatus.UNREACHABLE) {
                 problems.add(ActiveProblem.error(
                         "site_host_unreachable",

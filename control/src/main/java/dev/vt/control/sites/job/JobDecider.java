@@ -43,7 +43,7 @@ final class JobDecider {
             case SUCCEEDED, FAILED ->
                 Decision.refuse(
                         Problem.of(ErrorCode.INVALID_STATE, "the job has already " + JsonColumns.text(job.status()))
-                                .withHint("vt jobs get " + job.id()));
+                                .withHint("vt sites jobs describe " + job.id()));
         };
     }
 

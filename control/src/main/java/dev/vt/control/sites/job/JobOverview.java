@@ -37,7 +37,7 @@ record JobOverview(Jobs jobs, SiteEnvs envs, SiteHosts hosts, Clock clock) {
                         subject(job),
                         "the " + job.type() + " job of " + job.on().target() + " failed",
                         error(job),
-                        "vt jobs logs " + job.id()))
+                        "vt sites jobs logs " + job.id()))
                 .toList();
     }
 
@@ -60,7 +60,7 @@ record JobOverview(Jobs jobs, SiteEnvs envs, SiteHosts hosts, Clock clock) {
                         job.status() == JobStatus.QUEUED,
                         job.error() == null ? null : "retry after: " + error(job),
                         job.row().createdAt(),
-                        "vt jobs logs " + job.id() + " --follow"))
+                        "vt sites jobs logs " + job.id() + " --follow"))
                 .toList();
     }
 

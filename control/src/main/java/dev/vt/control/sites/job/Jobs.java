@@ -82,7 +82,7 @@ public final class Jobs extends ResourceQueries<Job> {
             draft.refuse(Problem.of(
                             ErrorCode.INVALID_STATE,
                             "the site already has " + MAX_UNFINISHED_PER_SITE + " unfinished jobs")
-                    .withHint("vt jobs list --status queued"));
+                    .withHint("vt sites jobs list --status queued"));
         }
         String id = draft.newId(Job.TYPE.idPrefix());
         JobEvent queued = new JobEvent.Queued(

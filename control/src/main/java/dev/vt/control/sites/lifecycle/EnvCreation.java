@@ -204,7 +204,7 @@ public final class EnvCreation {
         List<SiteHost> candidates = hostId == null ? hosts.inOrg(org.orgId()) : List.of(hosts.require(org, hostId));
         if (candidates.isEmpty()) {
             throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, "the org has no site host")
-                    .withHint("vt site-hosts add web1 --address ADDRESS"));
+                    .withHint("vt sites hosts add web1 --address ADDRESS"));
         }
         if (candidates.size() > 1) {
             throw new ProblemException(Problem.of(ErrorCode.INVALID_ARGUMENT, "the org has several site hosts")
@@ -215,7 +215,7 @@ public final class EnvCreation {
         if (!host.provisioned()) {
             throw new ProblemException(
                     Problem.of(ErrorCode.INVALID_STATE, "host " + host.name() + " is not provisioned")
-                            .withHint("vt site-hosts provision " + host.name() + " --wait"));
+                            .withHint("vt sites hosts provision " + host.name() + " --wait"));
         }
         return host;
     }

@@ -88,7 +88,7 @@ final class HostChecks {
         return Failure.of(
                 Failure.HOST_KEY_CHANGED,
                 "host " + host.name() + " presents the SSH host key " + fingerprint + ", which is not the expected one",
-                "if 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub' on the host shows this key: vt site-hosts check "
+                "if 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub' on the host shows this key: vt sites hosts check "
                         + host.name() + " --accept-host-key " + fingerprint);
     }
 

@@ -53,7 +53,7 @@ final class HostProbe {
                     "no_shell",
                     "user " + host.endpoint().sshUser() + " cannot run commands: "
                             + shorten(ConnectionFailures.lastLine(output)),
-                    "vt site-hosts update " + host.name() + " --user USER"));
+                    "vt sites hosts update " + host.name() + " --user USER"));
         }
         if (!facts.containsKey("root")) {
             findings.add(finding("no_sudo", ConnectionFailures.noSudo(target)));
@@ -80,7 +80,7 @@ final class HostProbe {
             findings.add(new Finding(
                     "not_provisioned",
                     "the host is not provisioned",
-                    "vt site-hosts provision " + host.name() + " --wait"));
+                    "vt sites hosts provision " + host.name() + " --wait"));
         }
         long freeKib = number(facts.getOrDefault("free_kib", ""));
         if (freeKib >= 0 && freeKib < MIN_FREE_KIB) {

@@ -213,7 +213,7 @@ public final class SiteHostFeature extends ResourceFeature<SiteHost, SiteHostEve
                 .filter(job -> job.status() == JobStatus.RUNNING)
                 .findFirst()
                 .ifPresent(job -> draft.refuse(Problem.of(ErrorCode.IN_USE, "a job is running on the host")
-                        .withHint("vt jobs cancel " + job.id())));
+                        .withHint("vt sites jobs cancel " + job.id())));
         if (edit(draft, host).delete(new SiteHostEvent.Deleted())) {
             hosts.deleteKey(draft, host.id());
             audit(call, draft, host.id());

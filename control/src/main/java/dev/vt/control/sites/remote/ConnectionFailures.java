@@ -15,7 +15,7 @@ public final class ConnectionFailures {
             return Failure.of(
                     Failure.HOST_KEY_CHANGED,
                     "host " + target.name() + " presents a different SSH host key than the pinned one",
-                    "vt site-hosts check " + target.name());
+                    "vt sites hosts check " + target.name());
         }
         if (output.contains("Permission denied (") || output.contains("Too many authentication failures")) {
             return Failure.of(
@@ -28,7 +28,7 @@ public final class ConnectionFailures {
                 Failure.UNREACHABLE,
                 "cannot connect to host %s at %s port %d: %s"
                         .formatted(target.name(), endpoint.address(), endpoint.sshPort(), reason(output)),
-                "check that the host is running and that its firewall admits this server, then run: vt site-hosts check "
+                "check that the host is running and that its firewall admits this server, then run: vt sites hosts check "
                         + target.name(),
                 true);
     }

@@ -90,7 +90,7 @@ public final class HostShell {
             throw new HostException(new Failure(
                     "host_timeout",
                     "host " + host.name() + " did not answer in time",
-                    "vt site-hosts check " + host.name(),
+                    "vt sites hosts check " + host.name(),
                     true));
         }
         throw new HostException(lastObject(err.text())
@@ -122,7 +122,7 @@ public final class HostShell {
             return Failure.of(
                     "host_not_provisioned",
                     "vt-site is not installed on host " + host.name(),
-                    "vt site-hosts provision " + host.name() + " --wait");
+                    "vt sites hosts provision " + host.name() + " --wait");
         }
         return Failure.of(
                 Failure.INTERNAL,

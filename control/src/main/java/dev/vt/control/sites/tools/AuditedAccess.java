@@ -22,7 +22,7 @@ record AuditedAccess(SiteEnvs envs, SystemMutations system) {
         if (!env.installed()) {
             throw new ProblemException(
                     Problem.of(ErrorCode.INVALID_STATE, "WordPress is not installed in " + env.label() + " yet")
-                            .withHint("vt jobs list --site " + env.siteName()));
+                            .withHint("vt sites jobs list --site " + env.siteName()));
         }
         if (system.run(
                         call.caller().actor(),

@@ -79,7 +79,7 @@ final class WpCli {
 
     /** A host does not know its name in vt. */
     private Failure withFix(Failure failure, SiteEnv env) {
-        String provision = "vt site-hosts provision " + hosts.get(env.hostId()).name() + " --wait";
+        String provision = "vt sites hosts provision " + hosts.get(env.hostId()).name() + " --wait";
         return failure.code().equals("wp_cli_missing")
                 ? Failure.of(failure.code(), failure.message(), provision)
                 : failure;

@@ -74,7 +74,7 @@ final class DiskDecider {
                         + (nodes.getFirst().acceptsWork() ? " does not have " + pool : " is not active and online")
                 : "no active, online node has " + pool;
         return Decision.refuse(
-                Problem.of(ErrorCode.NODE_NOT_ELIGIBLE, detail).withHint("see vt pools list, and vt nodes list"));
+                Problem.of(ErrorCode.NODE_NOT_ELIGIBLE, detail).withHint("see vt nodes pools list, and vt nodes list"));
     }
 
     /**
@@ -102,7 +102,7 @@ final class DiskDecider {
                             ErrorCode.INVALID_STATE,
                             "VM " + vm.name() + " has no free slot: data disks and joined networks share "
                                     + DataDisk.SLOTS)
-                    .withHint("detach a disk or grow one; to find them: vt disks list"));
+                    .withHint("detach a disk or grow one; to find them: vt vms disks list"));
         }
         DiskEvent attached = new DiskEvent.Attached(vm.id(), slot);
         if (vm.nodeId() == null || vm.nodeId().equals(disk.nodeId())) {
@@ -139,7 +139,7 @@ final class DiskDecider {
         if (newestSnapshot != null && disk.wasAttachedAt(newestSnapshot)) {
             return Decision.refuse(Problem.of(
                             ErrorCode.IN_USE, "disk " + disk.name() + " is part of a snapshot of VM " + vm.name())
-                    .withHint("delete the snapshots taken since it was attached: vt vms snapshots " + vm.name()));
+                    .withHint("delete the snapshots taken since it was attached: vt vms snapshots list " + vm.name()));
         }
         return Decision.accept(new DiskEvent.Detached());
     }
@@ -180,7 +180,7 @@ final class DiskDecider {
         }
         if (vm.busy()) {
             return Optional.of(Problem.of(ErrorCode.VM_BUSY, "VM " + vm.name() + " is busy with an operation")
-                    .withHint("wait for it to end: vt operations list"));
+                    .withHint("wait for it to end: vt vms operations list"));
         }
         return vm.status() == VmStatus.STOPPED
                 ? Optional.empty()
@@ -193,12 +193,12 @@ final class DiskDecider {
 
     private static Decision<DiskEvent> attached(Disk disk, @Nullable String holderName) {
         return Decision.refuse(Problem.of(ErrorCode.IN_USE, "disk " + disk.name() + " is attached to VM " + holderName)
-                .withHint("vt disks detach " + disk.name()));
+                .withHint("vt vms disks detach " + disk.name()));
     }
 
     private static Decision<DiskEvent> lost(Disk disk) {
         return Decision.refuse(
                 Problem.of(ErrorCode.INVALID_STATE, "the data of disk " + disk.name() + " was lost with its node")
-                        .withHint("vt disks delete " + disk.name()));
+                        .withHint("vt vms disks delete " + disk.name()));
     }
 }

@@ -52,7 +52,8 @@ final class JobDecider {
                 ? Decision.refuse(Problem.of(
                                 ErrorCode.QUOTA_EXCEEDED,
                                 "a volume can have at most " + facts.maxUserSnapshots() + " snapshots")
-                        .withHint("vt snapshots list --volume " + wanted.volumeId() + ", then: vt snapshots delete ID"))
+                        .withHint("vt volumes snapshots list --volume " + wanted.volumeId()
+                                + ", then: vt volumes snapshots delete ID"))
                 : Decision.accept(wanted);
     }
 

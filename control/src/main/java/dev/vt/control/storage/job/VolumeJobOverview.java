@@ -110,7 +110,7 @@ record VolumeJobOverview(StateReader state, Volumes volumes, VolumeJobs jobs, Cl
                         "snapshot",
                         snapshot.created().volumeId(),
                         snapshot.status(),
-                        "vt snapshots describe " + snapshot.id())));
+                        "vt volumes snapshots describe " + snapshot.id())));
         for (Backup backup : select("SELECT * FROM backups" + UNFINISHED, Backup::of)) {
             all.add(operation(
                     backup.row(),

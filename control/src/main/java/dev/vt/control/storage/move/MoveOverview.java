@@ -37,7 +37,7 @@ record MoveOverview(StateReader state, Volumes volumes, Clock clock) {
                                 "the move of volume " + volume.name() + " failed",
                                 ActiveProblem.cause(
                                         move.end().detail(), move.end().reasonCode()),
-                                "vt moves describe " + move.id()))
+                                "vt volumes moves describe " + move.id()))
                         .stream())
                 .toList();
     }
@@ -52,7 +52,7 @@ record MoveOverview(StateReader state, Volumes volumes, Clock clock) {
                         false,
                         move.step().word(),
                         move.row().createdAt(),
-                        "vt moves describe " + move.id()))
+                        "vt volumes moves describe " + move.id()))
                 .toList();
     }
 

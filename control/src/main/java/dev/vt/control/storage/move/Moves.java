@@ -82,7 +82,7 @@ final class Moves {
                 .require(
                         new Precondition.Claim(MOVING, volume.id(), key),
                         ErrorCode.INVALID_STATE,
-                        "the volume is already being moved: vt moves list");
+                        "the volume is already being moved: vt volumes moves list");
         replacement.start(draft, volume, key);
         Attachment attachment = volume.attachment();
         append(

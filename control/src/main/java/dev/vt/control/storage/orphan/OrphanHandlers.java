@@ -110,7 +110,7 @@ final class OrphanHandlers {
                             if (orphan.row().deleted() || orphan.deleting()) {
                                 draft.refuse(
                                         Problem.of(ErrorCode.INVALID_STATE, "the orphan is already adopted or deleted")
-                                                .withHint("vt orphans list"));
+                                                .withHint("vt cluster orphans list"));
                                 return;
                             }
                             // First, so that its address passes to the adopted resource.
@@ -179,10 +179,10 @@ final class OrphanHandlers {
             draft.refuse(Problem.of(
                             ErrorCode.INVALID_STATE,
                             "this is an outdated copy: VM " + known.name() + " is on another node or was deleted")
-                    .withHint("vt orphans delete " + orphan.row().id()));
+                    .withHint("vt cluster orphans delete " + orphan.row().id()));
         } else if (name != null && !name.equals(known.name())) {
             draft.refuse(Problem.of(ErrorCode.INVALID_ARGUMENT, "a VM that moved keeps its name")
-                    .withHint("vt orphans adopt " + orphan.row().id()));
+                    .withHint("vt cluster orphans adopt " + orphan.row().id()));
         } else {
             workloads.restoredVms().align(draft, known, orphan.nodeId(), held);
         }

@@ -129,7 +129,7 @@ final class RecoveryHandlers {
             conditions.add(new ClusterCondition(
                     "orphans_found",
                     "the nodes have " + status.orphans()
-                            + " resources that the restored log does not expect: vt orphans list",
+                            + " resources that the restored log does not expect: vt cluster orphans list",
                     null));
         }
         return conditions;

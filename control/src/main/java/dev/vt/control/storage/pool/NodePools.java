@@ -51,7 +51,7 @@ public record NodePools(
         }
         if (named(poolName).filter(StoragePool::disabled).isPresent()) {
             return Optional.of(Problem.of(ErrorCode.NODE_NOT_ELIGIBLE, describe(poolName) + " is disabled")
-                    .withHint("vt pools update " + poolName + " --node " + nodeName + " --enable"));
+                    .withHint("vt nodes pools update " + poolName + " --node " + nodeName + " --enable"));
         }
         return refusesGrowth(poolName, bytes);
     }
@@ -61,7 +61,7 @@ public record NodePools(
         StoragePool pool = named(poolName).orElse(null);
         if (pool == null) {
             return Optional.of(Problem.of(ErrorCode.NOT_FOUND, "node " + nodeName + " has no pool named " + poolName)
-                    .withHint("vt pools list"));
+                    .withHint("vt nodes pools list"));
         }
         return switch (pool.state()) {
             case PENDING, DEGRADED ->
@@ -69,7 +69,7 @@ public record NodePools(
                                 ErrorCode.NODE_NOT_ELIGIBLE,
                                 describe(poolName) + " is " + pool.state().word()
                                         + (pool.detail() == null ? "" : ": " + pool.detail()))
-                        .withHint("vt pools list"));
+                        .withHint("vt nodes pools list"));
             case LOW -> Optional.of(full(describe(poolName) + " is low on free space"));
             case OK, FILLING ->
                 unallocated(pool) >= bytes
@@ -92,6 +92,6 @@ public record NodePools(
 
     private static Problem full(String detail) {
         return Problem.of(ErrorCode.POOL_LOW_SPACE, detail)
-                .withHint("delete unneeded disks or volumes, or choose another pool: vt pools list");
+                .withHint("delete unneeded disks or volumes, or choose another pool: vt nodes pools list");
     }
 }

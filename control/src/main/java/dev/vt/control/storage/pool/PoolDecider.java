@@ -22,7 +22,7 @@ final class PoolDecider {
             return Decision.refuse(Problem.of(
                             ErrorCode.NAME_TAKEN,
                             "node " + node.nodeName() + " already has a pool named " + wanted.name())
-                    .withHint("vt pools list"));
+                    .withHint("vt nodes pools list"));
         }
         if (wanted.name().equals("default")) {
             return Decision.refuse(
@@ -50,7 +50,8 @@ final class PoolDecider {
         boolean off = disabled == null ? pool.disabled() : disabled;
         if (off && Boolean.TRUE.equals(isDefault)) {
             return Decision.refuse(Problem.of(ErrorCode.INVALID_STATE, "a disabled pool cannot be the default")
-                    .withHint("vt pools update " + pool.name() + " --node " + pool.nodeName() + " --enable --default"));
+                    .withHint("vt nodes pools update " + pool.name() + " --node " + pool.nodeName()
+                            + " --enable --default"));
         }
         PoolSettings changed =
                 settings.with(pool.name(), !off && (isDefault == null ? pool.isDefault() : isDefault), off);
@@ -63,7 +64,7 @@ final class PoolDecider {
                             ErrorCode.INVALID_STATE,
                             "the agent's configuration defines pool " + pool.name()
                                     + ", so it can only be removed there")
-                    .withHint("to keep new data out of it: vt pools update " + pool.name() + " --node "
+                    .withHint("to keep new data out of it: vt nodes pools update " + pool.name() + " --node "
                             + pool.nodeName() + " --disable"));
         }
         StoragePool.Users users = pool.users();
@@ -72,7 +73,7 @@ final class PoolDecider {
                             ErrorCode.IN_USE,
                             "pool " + pool.name() + " is not empty (disks: " + users.disks() + ", volumes: "
                                     + users.volumes() + "); deleted ones count until the node has freed them")
-                    .withHint("find them with vt disks list, and with vt nodes impact " + pool.nodeName()));
+                    .withHint("find them with vt vms disks list, and with vt nodes impact " + pool.nodeName()));
         }
         return Decision.accept(settings.without(pool.name()));
     }

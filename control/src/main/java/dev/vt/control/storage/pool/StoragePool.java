@@ -69,7 +69,7 @@ public record StoragePool(
         Subject subject = Subject.inCluster(Subject.Kind.POOL, id, name);
         String pool = "pool " + name + " on node " + nodeName;
         String code = "pool_" + state.word();
-        String fix = "vt pools list";
+        String fix = "vt nodes pools list";
         return switch (state) {
             case PENDING, OK -> Optional.empty();
             case FILLING -> Optional.of(ActiveProblem.warning(code, subject, pool + " is filling up", detail, fix));

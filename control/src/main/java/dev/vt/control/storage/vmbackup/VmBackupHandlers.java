@@ -150,7 +150,7 @@ final class VmBackupHandlers {
                     }
                     if (backups.inUse().contains(backup.id())) {
                         draft.refuse(Problem.of(ErrorCode.IN_USE, "the backup is being restored")
-                                .withHint("vt operations list --status running"));
+                                .withHint("vt vms operations list --status running"));
                     }
                     if (backup.status() == VmBackup.Status.RUNNING) {
                         VmBackups.append(
@@ -198,7 +198,7 @@ final class VmBackupHandlers {
             throw new ProblemException(Problem.of(
                             ErrorCode.BACKUP_NOT_USABLE,
                             "the backup's store, " + backup.created().store() + ", is no longer configured")
-                    .withHint("add it to backup.stores again; to show the current stores: vt config get"));
+                    .withHint("add it to backup.stores again; to show the current stores: vt config show"));
         }
         if (nodeId != null && !backups.isReachable(nodeId)) {
             throw new ProblemException(

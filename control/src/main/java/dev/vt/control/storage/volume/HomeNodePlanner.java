@@ -142,7 +142,7 @@ final class HomeNodePlanner {
             return new Choice.None(Problem.of(
                             ErrorCode.NODE_NOT_ELIGIBLE,
                             "no node has an enabled pool" + (wanted.pool() == null ? "" : " named " + wanted.pool()))
-                    .withHint("vt pools list"));
+                    .withHint("vt nodes pools list"));
         }
         if (fitting.isEmpty()) {
             return new Choice.None(Problem.of(

@@ -47,7 +47,7 @@ public final class RestoredVolumes {
         String org = known == null ? orgId : known.row().orgId();
         if (org == null || (known == null && name == null)) {
             draft.refuse(Problem.of(ErrorCode.INVALID_ARGUMENT, "adopting a volume requires an org and a name")
-                    .withHint("vt orphans adopt " + id + " --name recovered-data"));
+                    .withHint("vt cluster orphans adopt " + id + " --name recovered-data"));
             return;
         }
         VolumeWriter writer = new VolumeWriter(volumes, draft, org, null);

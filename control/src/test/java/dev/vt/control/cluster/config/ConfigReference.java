@@ -18,9 +18,9 @@ public final class ConfigReference {
             [files in `/etc/vt`](../operations/production.md#configuration-files) can hold.
 
             ```sh
-            vt config get
+            vt config show
             vt config set acme.email=ops@example.com 'registry.private_hosts=["10.20.0.0/16"]'
-            vt config get --set
+            vt config show --set
             vt config unset acme.email
             vt config versions
             ```
@@ -29,7 +29,7 @@ public final class ConfigReference {
             undoes the first change.
 
             A key keeps the value that you set, even if it equals the default. All other keys follow the defaults of the release:
-            [an upgrade](../operations/upgrades.md#configuration-defaults) can change them. `vt config get --set` prints the keys
+            [an upgrade](../operations/upgrades.md#configuration-defaults) can change them. `vt config show --set` prints the keys
             that are set, and `vt config unset` returns a key to its default. With `vt config set --file`, a key becomes set if the
             file changes its value, and an omitted key is unset. A rollback restores the keys that were set in that revision.
             """;

@@ -28,6 +28,7 @@ class DrainPlannerTest {
     private static NodeView node(String id, NodeState state, NodeHealth health, boolean forced) {
         return new NodeView(
                 id,
+                id,
                 state,
                 health,
                 false,

@@ -122,6 +122,7 @@ class VmHandlersTest {
         await("planned", () -> Json.toTree(planned(id)).at("/spec/boot/nested").asBoolean());
         ask(id, "start");
         await("waits", () -> vm(id).path("reason_code").asText().equals("missing:nested_virtualization"));
+        assertThat(vm(id).toString()).contains("nested=1 on ").doesNotContain("nested=1 on node_");
 
         ObjectNode body = enable.put("name", "other").put("image", IMAGE).put("driver", "firecracker");
         assertThat(server.operator().post("/v1/vms", body).code()).isEqualTo("invalid_argument");
