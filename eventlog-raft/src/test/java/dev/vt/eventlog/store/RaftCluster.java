@@ -1,5 +1,6 @@
 package dev.vt.eventlog.store;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.vt.eventlog.AppendResult;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
@@ -35,6 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Raft servers in this JVM, each with its own database and directory. */
 final class RaftCluster implements LogSetup.Running {
+    private static final int FIRST_PORT = 20_000;
+    private static final int PORT_BLOCKS = 241;
+    private static final int PORTS_PER_BLOCK = 50;
+    private static final AtomicInteger portsUsed = new AtomicInteger();
+
     static final Duration WITHIN = Duration.ofSeconds(60);
     /** Small, so that views are digested in every test. */
     static final long DIGEST_EVENTS = 20;
@@ -286,11 +292,21 @@ final class RaftCluster implements LogSetup.Running {
         }
     }
 
+    /**
+     * A server binds its port later, and again after each restart. A port in the kernel's ephemeral range could be
+     * taken by an outgoing connection in between, so each test JVM uses its own block below that range.
+     */
     private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        int block = FIRST_PORT + (int) (ProcessHandle.current().pid() % PORT_BLOCKS) * PORTS_PER_BLOCK;
+        for (int attempt = 1; ; attempt++) {
+            int port = block + portsUsed.getAndIncrement() % PORTS_PER_BLOCK;
+            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                return socket.getLocalPort();
+            } catch (IOException e) {
+                if (attempt == PORTS_PER_BLOCK) {
+                    throw new UncheckedIOException(e);
+                }
+            }
         }
     }
 
