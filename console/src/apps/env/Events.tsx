@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/preact-query';
-import { envFlags, get, queryClient, type EnvContext, type Query, type Schema } from '../../api';
+import { envFlags, get, queryClient, useGet, type EnvContext, type Query, type Schema } from '../../api';
 import {
   Command,
   Empty,
@@ -24,7 +24,8 @@ interface History {
   complete: boolean;
 }
 
-const PAGE_SIZE = 1000;
+/** Every server allows this page size. */
+const MIN_PAGE_SIZE = 100;
 const MAX_PAGES_PER_FETCH = 10;
 const MAX_EVENTS = 1000;
 const CATCH_UP_MS = 1000;
@@ -45,6 +46,7 @@ const SUMMARY_FIELDS = [
 /** Reads the newest events. The API pages only from the oldest, so each reload continues where the last one stopped. */
 function useEvents(context: EnvContext, filter: Query) {
   const { org_id, env_id } = envPath(context);
+  const limit = useGet('/v1/capabilities', {}, { poll: false }).data?.limits.event_page_items ?? MIN_PAGE_SIZE;
   const queryKey = ['/v1/orgs/{org_id}/events', { ...filter, org_id, env_id }, 'newest'];
   const { data, error } = useQuery<History>({
     queryKey,
@@ -52,12 +54,12 @@ function useEvents(context: EnvContext, filter: Query) {
     async queryFn({ signal }) {
       let history = queryClient.getQueryData<History>(queryKey) ?? { newestFirst: [], cursor: 0, complete: false };
       for (let pages = 0; pages < MAX_PAGES_PER_FETCH; pages++) {
-        const query = { ...filter, env_id, limit: PAGE_SIZE, after_event_id: history.cursor };
+        const query = { ...filter, env_id, limit, after_event_id: history.cursor };
         const { items, next_after_event_id } = await get('/v1/orgs/{org_id}/events', { org_id }, query, signal);
         history = {
           newestFirst: [...items.reverse(), ...history.newestFirst].slice(0, MAX_EVENTS),
           cursor: Math.max(history.cursor, next_after_event_id),
-          complete: items.length < PAGE_SIZE,
+          complete: items.length < limit,
         };
         if (history.complete) break;
       }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads pages of events by cursor. The server returns them oldest first. */
 public final class EventPages {
     private static final int PAGE = 1000;
+    /** The page size that every value of {@code limits.event_page_items} allows. */
+    private static final int SMALL_PAGE = 100;
+
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("org", "org"),
             Map.entry("prj", "project"),
@@ -78,8 +81,18 @@ public final class EventPages {
             Session session, String base, List<String> query, @Nullable Long after, int count, String since) {
         Deque<Doc> last = new ArrayDeque<>();
         long cursor = after == null ? 0 : after;
+        int size = PAGE;
         while (true) {
-            Doc page = page(session, base, query, cursor);
+            Doc page;
+            try {
+                page = page(session, base, query, cursor, size);
+            } catch (CliException e) {
+                if (size == SMALL_PAGE || !isPageTooLarge(e.error())) {
+                    throw e;
+                }
+                size = SMALL_PAGE;
+                continue;
+            }
             List<Doc> items = page.list("items");
             for (Doc event : items) {
                 if (since.isEmpty() || !isBefore(event.str("occurred_at"), since)) {
@@ -94,10 +107,15 @@ public final class EventPages {
                 }
             }
             cursor = Math.max(cursor, page.number("next_after_event_id"));
-            if (items.size() < PAGE) {
+            if (items.size() < size) {
                 return new ArrayList<>(last);
             }
         }
+    }
+
+    private static boolean isPageTooLarge(CliError error) {
+        return error.details().list("errors").stream()
+                .anyMatch(field -> field.str("path").equals("limit"));
     }
 
     private static boolean isBefore(String time, String limit) {
@@ -111,9 +129,9 @@ public final class EventPages {
         }
     }
 
-    private static Doc page(Session session, String base, List<String> query, long after) {
+    private static Doc page(Session session, String base, List<String> query, long after, int size) {
         List<String> parameters = new ArrayList<>(query);
-        parameters.addAll(List.of("limit", Integer.toString(PAGE), "after_event_id", Long.toString(after)));
+        parameters.addAll(List.of("limit", Integer.toString(size), "after_event_id", Long.toString(after)));
         return session.api().get(ApiClient.path(base, parameters.toArray(String[]::new)), "reading events");
     }
 }

@@ -32,7 +32,8 @@ public record PageRequest(int limit, @Nullable String after, boolean descending,
     static final int MAX_LIMIT = 200;
 
     static PageRequest of(String path, Map<String, List<String>> query, int maxItems) {
-        int limit = single(query, "limit").map(text -> limit(text, maxItems)).orElse(Math.min(DEFAULT_LIMIT, maxItems));
+        // A client that asks for more than the configured page size gets a shorter page, and follows its cursor.
+        int limit = Math.min(single(query, "limit").map(PageRequest::limit).orElse(DEFAULT_LIMIT), maxItems);
         String order = single(query, "order").orElse("asc");
         new Checks().oneOf("order", order, Set.of("asc", "desc")).done();
         Map<String, List<String>> filters = new TreeMap<>(query);
@@ -69,14 +70,14 @@ public record PageRequest(int limit, @Nullable String after, boolean descending,
                 .withHint("start the list again without a cursor"));
     }
 
-    private static int limit(String text, int maxItems) {
+    private static int limit(String text) {
         long value;
         try {
             value = Long.parseLong(text);
         } catch (NumberFormatException e) {
             value = -1;
         }
-        new Checks().between("limit", value, 1, maxItems).done();
+        new Checks().between("limit", value, 1, MAX_LIMIT).done();
         return (int) value;
     }
 

@@ -203,7 +203,8 @@ class ConfigHandlersTest {
         set(0, "{\"limits\": {\"body_bytes\": 65536, \"page_items\": 60, \"event_page_items\": 100}}");
 
         assertThat(operator.send("POST", "/v1/orgs", large).code()).isEqualTo("payload_too_large");
-        assertThat(operator.get("/v1/orgs?limit=61").code()).isEqualTo("invalid_argument");
+        assertThat(operator.get("/v1/orgs?limit=200").status()).isEqualTo(200);
+        assertThat(operator.get("/v1/orgs?limit=201").code()).isEqualTo("invalid_argument");
         assertThat(operator.get("/v1/cluster/events?limit=101").code()).isEqualTo("invalid_argument");
         assertThat(operator.get("/v1/capabilities")
                         .json()
