@@ -1,46 +1,11 @@
 // Converts a release's manifest back to vt.toml. The API returns only the normalized JSON, and accepts only TOML.
 import { isRecord } from '../../lib/guards';
+import DEFAULTS from './manifestDefaults.json';
 import { toToml, type Table } from './toml';
 
-// The defaults of schema v1, which never change. They are omitted so that the text is short enough to edit.
-const ROUTE_DEFAULTS = {
-  listen_port: 443,
-  proxy_protocol: 'off',
-  backend_expects_proxy_protocol: false,
-  ipv4: 'off',
-  allow_no_sni: false,
-};
-const PROCESS_DEFAULTS = {
-  resources: { cpu_millis: 1000, disk_bytes: 4 * 2 ** 30 },
-  scaling: { min: 1 },
-  restart: { policy: 'always', backoff_seconds: 2 },
-  ports: [{ protocol: 'tcp' }],
-  health: {
-    type: 'tcp',
-    interval_seconds: 10,
-    timeout_seconds: 2,
-    grace_period_seconds: 10,
-    success_threshold: 1,
-    failure_threshold: 3,
-  },
-  mounts: [{ read_only: false }],
-  secrets: { required: false },
-  stop: { grace_seconds: 10 },
-  placement: { require: [], prefer: [], apart: [], together: [], spread_by: 'zone' },
-};
-const ROOT_DEFAULTS = {
-  image: { pull_policy: 'if_not_present' },
-  env: { prestart_timeout_seconds: 30 },
-  deploy: {
-    max_surge: 1,
-    max_unavailable: 0,
-    startup_timeout_seconds: 120,
-    progress_timeout_seconds: 600,
-    min_ready_seconds: 0,
-    auto_rollback: false,
-  },
-  volumes: [{ filesystem: 'ext4', backup_enabled: true }],
-};
+// Generated from the schema. Defaults are omitted so that the text is short enough to edit; a route always shows its kind.
+const { processes: PROCESS_DEFAULTS, routes: ROUTE_ITEMS, ...ROOT_DEFAULTS } = DEFAULTS;
+const ROUTE_DEFAULTS = { ...ROUTE_ITEMS[0], kind: undefined };
 
 const table = (value: unknown): Table => (isRecord(value) ? value : {});
 const tables = (value: unknown): Table[] => (Array.isArray(value) ? value.filter(isRecord) : []);
@@ -68,8 +33,8 @@ function restoreUnits(value: unknown): unknown {
   if (!isRecord(value)) return value;
   const entries = Object.entries(value).map(([name, member]): [string, unknown] => {
     if (typeof member !== 'number') return [name, restoreUnits(member)];
-    if (name === 'cpu_millis') return ['cpu', member / 1000];
-    if (!/^(memory|disk|size)_bytes$/.test(name)) return [name, member];
+    if (name.endsWith('_millis')) return [name.replace('_millis', ''), member / 1000];
+    if (!name.endsWith('_bytes')) return [name, member];
     return [name.replace('_bytes', ''), member % 2 ** 30 === 0 ? `${member / 2 ** 30}Gi` : `${member / 2 ** 20}Mi`];
   });
   return Object.fromEntries(entries);

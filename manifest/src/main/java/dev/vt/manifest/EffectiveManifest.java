@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hash {@code effective_hash}: computed like {@code manifest_hash}, over the merged document without
  *     {@code environments}
- * @param pullPolicy {@code if_not_present} or {@code always}
  * @param processes by name
  * @param volumes sorted by name
  * @param routes sorted by hostname and port; null if the manifest has no {@code routes} key, in which case a deploy
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record EffectiveManifest(
         String hash,
-        String pullPolicy,
         SortedMap<String, ProcessSpec> processes,
         List<VolumeSpec> volumes,
         @Nullable List<RouteSpec> routes,
@@ -73,14 +71,10 @@ public record EffectiveManifest(
     static EffectiveManifest of(ObjectNode document) {
         SortedMap<String, ProcessSpec> processes = new TreeMap<>();
         document.path("processes")
-                .properties()
-                .forEach(entry -> processes.put(
-                        entry.getKey(),
-                        ProcessSpec.of(
-                                entry.getKey(), entry.getValue(), document.path("env"), document.path("deploy"))));
+                .fieldNames()
+                .forEachRemaining(name -> processes.put(name, ProcessSpec.of(name, document)));
         return new EffectiveManifest(
                 Manifest.hashOf(document),
-                document.path("image").path("pull_policy").asText(),
                 processes,
                 list(document.path("volumes"), VolumeSpec.class),
                 document.has("routes") ? list(document.path("routes"), RouteSpec.class) : null,

@@ -71,14 +71,6 @@ public final class Manifest {
         return text("image", "ref");
     }
 
-    public Optional<String> appName() {
-        return text("app", "name");
-    }
-
-    public Optional<String> projectName() {
-        return text("app", "project");
-    }
-
     public List<String> processNames() {
         List<String> names = new ArrayList<>();
         normalized.path("processes").fieldNames().forEachRemaining(names::add);

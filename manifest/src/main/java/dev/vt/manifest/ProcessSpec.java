@@ -1,5 +1,6 @@
 package dev.vt.manifest;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param health if null, an instance is ready when the command has run for 2 s and its declared ports accept
  *     connections
  * @param mounts if not empty, the process has at most one replica, which is replaced in place
+ * @param pullAlways whether {@code image.pull_policy} is {@code always}
+ * @param settings the same values by schema key, for the hash and for differences
  */
 public record ProcessSpec(
         String name,
@@ -52,7 +55,9 @@ public record ProcessSpec(
         Stop stop,
         boolean stopSignalFromImage,
         Placement placement,
-        Rollout deploy) {
+        Rollout deploy,
+        boolean pullAlways,
+        @JsonIgnore ProcessSettings settings) {
     private static final int DEFAULT_SCHEDULE_TIMEOUT_SECONDS = 3600;
 
     public ProcessSpec {
@@ -166,37 +171,9 @@ public record ProcessSpec(
         return mounts.isEmpty() ? "rolling" : "replace";
     }
 
-    /**
-     * Returns the input of {@code group_spec_hash}: the settings whose change requires running instances to be
-     * replaced.
-     */
-    public ObjectNode groupDocument() {
-        ObjectNode out = Json.object();
-        if (command != null) {
-            out.set("command", Json.toTree(command));
-        }
-        if (args != null) {
-            out.set("args", Json.toTree(args));
-        }
-        if (workdir != null) {
-            out.put("workdir", workdir);
-        }
-        if (user != null) {
-            out.put("user", user);
-        }
-        out.set("vars", Json.toTree(vars));
-        out.set("prestart", Json.toTree(prestart));
-        out.set("resources", Json.toTree(resources));
-        out.set("ports", Json.toTree(ports));
-        if (health != null) {
-            out.set("health", Json.toTree(health));
-        }
-        out.set("stop", Json.toTree(stop));
-        out.set("restart", Json.toTree(restart));
-        return out;
-    }
-
-    static ProcessSpec of(String name, JsonNode process, JsonNode env, JsonNode deploy) {
+    static ProcessSpec of(String name, JsonNode document) {
+        JsonNode process = document.path("processes").path(name);
+        JsonNode env = document.path("env");
         SortedMap<String, String> vars = new TreeMap<>();
         env.path("vars")
                 .properties()
@@ -212,10 +189,18 @@ public record ProcessSpec(
                         owner.path("prestart_timeout_seconds").asInt()));
             }
         }
-        ObjectNode rollout = deploy.deepCopy();
+        ObjectNode rollout = document.path("deploy").deepCopy();
         process.path("deploy").properties().forEach(entry -> rollout.set(entry.getKey(), entry.getValue()));
         rollout.remove(ReleaseCommand.KEYS);
         Stop stop = Json.convert(process.path("stop"), Stop.class);
+        int scheduleTimeout = process.path("schedule_timeout_seconds").asInt(DEFAULT_SCHEDULE_TIMEOUT_SECONDS);
+        ObjectNode resolved = process.deepCopy();
+        resolved.put("schedule_timeout_seconds", scheduleTimeout);
+        resolved.set("vars", Json.toTree(vars));
+        resolved.set("deploy", rollout);
+        // Each prestart command carries its own timeout.
+        resolved.set("prestart", Json.toTree(prestart));
+        resolved.remove("prestart_timeout_seconds");
         return new ProcessSpec(
                 name,
                 process.has("command") ? strings(process.get("command")) : null,
@@ -223,7 +208,7 @@ public record ProcessSpec(
                 process.has("schedule")
                         ? CronSchedule.parse(process.get("schedule").asText())
                         : null,
-                process.path("schedule_timeout_seconds").asInt(DEFAULT_SCHEDULE_TIMEOUT_SECONDS),
+                scheduleTimeout,
                 process.has("workdir") ? process.get("workdir").asText() : null,
                 process.has("user") ? process.get("user").asText() : null,
                 vars,
@@ -240,7 +225,9 @@ public record ProcessSpec(
                 stop,
                 stop.signal().equals("TERM") && !process.has(Normalizer.EXPLICIT_TERM),
                 Json.convert(process.path("placement"), Placement.class),
-                Json.convert(rollout, Rollout.class));
+                Json.convert(rollout, Rollout.class),
+                document.path("image").path("pull_policy").asText().equals("always"),
+                new ProcessSettings(resolved));
     }
 
     private static List<String> strings(JsonNode array) {

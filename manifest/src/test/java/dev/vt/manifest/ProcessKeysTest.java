@@ -3,6 +3,7 @@ package dev.vt.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Keys that describe how an image is run: arguments, secrets, the stop signal, tasks and HTTP routes. */
@@ -16,6 +17,20 @@ class ProcessKeysTest {
 
     private static ProcessSpec web(String more) {
         return Fixtures.valid(WEB + more).effective("prod").process("web").orElseThrow();
+    }
+
+    @Test
+    void placementScalingAndRolloutAreNotInTheGroupDocument() {
+        String base = "schema_version = 'v1'\n[processes.web]\nresources.memory = '64Mi'\n";
+        List<String> documents = Stream.of(
+                        "", "placement.spread_by = 'rack'\nscaling.min = 3\ndeploy.max_surge = 2", "vars.A = '1'")
+                .map(keys -> Fixtures.valid(base + keys)
+                        .effective("prod")
+                        .process("web")
+                        .orElseThrow())
+                .map(process -> process.settings().groupDocument().toString())
+                .toList();
+        assertThat(documents.getFirst()).isEqualTo(documents.get(1)).isNotEqualTo(documents.get(2));
     }
 
     @Test

@@ -14,27 +14,13 @@ import org.jspecify.annotations.Nullable;
  * scaling and deploy settings are not included, so changing them restarts nothing.
  */
 public final class GroupSpecHash {
-    private static final List<String> PROCESS_KEYS = List.of(
-            "command",
-            "args",
-            "workdir",
-            "user",
-            "vars",
-            "prestart",
-            "prestart_timeout_seconds",
-            "resources",
-            "ports",
-            "health",
-            "stop",
-            "restart");
-
     private GroupSpecHash() {}
 
     /** A volume mounted by the process. */
     public record Attachment(String volumeId, String path, boolean readOnly) {}
 
     /**
-     * @param process the process's section of the effective manifest; other keys are ignored
+     * @param process the settings of the process that define its instances, as the manifest's schema selects them
      * @param attachments in any order
      * @param restartId of the newest {@code env.restart_requested} for the process
      * @param driver null: left to the node
@@ -49,13 +35,7 @@ public final class GroupSpecHash {
             @Nullable String driver) {
         ObjectNode document = Json.object();
         document.put("release_id", releaseId);
-        ObjectNode kept = document.putObject("process");
-        for (String key : PROCESS_KEYS) {
-            JsonNode value = process.get(key);
-            if (value != null && !value.isNull()) {
-                kept.set(key, value);
-            }
-        }
+        document.set("process", process);
         ArrayNode mounts = document.putArray("attachments");
         attachments.stream()
                 .sorted(Comparator.comparing(Attachment::volumeId).thenComparing(Attachment::path))

@@ -27,16 +27,7 @@ class GroupSpecHashTest {
     }
 
     @Test
-    void keysThatRestartNothingAreLeftOut() {
-        ObjectNode more = process();
-        more.putObject("placement").put("spread_by", "rack");
-        more.putObject("scaling").put("min", 3);
-        more.putObject("deploy").put("max_surge", 2);
-        assertThat(hash(more)).isEqualTo(hash(process()));
-    }
-
-    @Test
-    void everythingElseCounts() {
+    void everyInputChangesTheHash() {
         ObjectNode vars = process();
         vars.withObject("/vars").put("A", "changed");
         assertThat(hash(vars)).isNotEqualTo(hash(process()));

@@ -392,7 +392,9 @@ public final class BootJob {
             return channel;
         }
         try {
-            RootFilesystem root = host.images().rootfs(spec.instanceId(), spec.orgId(), spec.image());
+            // The guest has booted already, so this needs no registry.
+            RootFilesystem root = host.images()
+                    .rootfs(spec.instanceId(), spec.orgId(), spec.image().withoutPullAlways());
             WorkloadSpec.Secrets secrets = spec.secrets();
             if (secrets != null && secrets.versionId() != null) {
                 host.secrets().prepare(spec.instanceId(), secrets.versionId());

@@ -56,7 +56,9 @@ public final class CachedImages implements BootResources.Images {
             if (pull.isEmpty() && NEEDS_SERVER.contains(e.failure())) {
                 throw new BootException(
                         e.failure().reason(),
-                        "network: the image is not cached, and no server gave this node the credentials to pull it",
+                        "network: "
+                                + (image.pullAlways() ? "the image has pull_policy always" : "the image is not cached")
+                                + ", and no server gave this node the credentials to pull it",
                         e);
             }
             throw new BootException(e.failure().reason(), detail(e), e);
@@ -84,7 +86,14 @@ public final class CachedImages implements BootResources.Images {
         for (String repository : pull.repositories(image.repository())) {
             try {
                 return cache.rootfs(
-                        new ImageRequest(repository, image.digest(), image.os(), image.arch(), pull.route(), orgId),
+                        new ImageRequest(
+                                repository,
+                                image.digest(),
+                                image.os(),
+                                image.arch(),
+                                pull.route(),
+                                orgId,
+                                image.pullAlways()),
                         pull.credentials());
             } catch (ImageException e) {
                 if (!TRY_NEXT_HOST.contains(e.failure())) {

@@ -40,7 +40,7 @@ class CachedImagesTest {
 
         @Override
         public RootFilesystem rootfs(ImageRequest request, RegistryCredentials credentials) {
-            asked.add(request.repository());
+            asked.add(request.repository() + (request.pullAlways() ? " always" : ""));
             ImageFailure failure = failing.get(request.repository());
             if (failure != null) {
                 throw new ImageException(failure, "as it was told");
@@ -63,6 +63,14 @@ class CachedImagesTest {
                         (repository, instance) -> Optional.of(
                                 new ImagePull(RegistryCredentials.anonymous(), RegistryRoute.DEFAULT, List.of(hosts))))
                 .rootfs("inst_1", "org_1", IMAGE);
+    }
+
+    @Test
+    void thePullPolicyReachesTheCache() throws InterruptedException {
+        WorkloadSpec.Image always =
+                new WorkloadSpec.Image(null, IMAGE.repository(), null, IMAGE.digest(), "linux", "amd64", true);
+        new CachedImages(registries, (repository, instance) -> Optional.empty()).rootfs("inst_1", "org_1", always);
+        assertThat(registries.asked).containsExactly("a:8440/acme/web always");
     }
 
     @Test

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The specification of one instance, resolved by the server; the agent never reads a manifest. {@code specHash} is the
  * SHA-256 of the RFC 8785 form without {@code generation}, {@code deploy_id} and the hash itself. It also omits
- * {@code startup} and {@code lifecycle.stop_signal_explicit}, so that instances started by versions without these
- * fields keep their hashes.
+ * {@code startup}, {@code lifecycle.stop_signal_explicit} and {@code image.pull_always}, so that instances started by
+ * versions without these fields keep their hashes.
  *
  * @param specVersion {@link #V2} if an agent that only knows {@link #V1} would run the process incorrectly; such an
  *     agent then refuses it
@@ -116,6 +116,7 @@ public record WorkloadSpec(
      * @param repository {@code host[:port]/name}, from which {@code digest} is pulled
      * @param indexDigest the index that the tag pointed to, if any
      * @param digest the manifest for this architecture; images are pulled only by this digest
+     * @param pullAlways whether each boot requires the registry to serve the digest, even if the image is cached
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -125,7 +126,25 @@ public record WorkloadSpec(
             @Nullable String indexDigest,
             String digest,
             String os,
-            String arch) {}
+            String arch,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean pullAlways) {
+        /** An image that is pulled only if it is not cached. */
+        public Image(
+                @Nullable String ref,
+                String repository,
+                @Nullable String indexDigest,
+                String digest,
+                String os,
+                String arch) {
+            this(ref, repository, indexDigest, digest, os, arch, false);
+        }
+
+        public Image withoutPullAlways() {
+            return new Image(ref, repository, indexDigest, digest, os, arch);
+        }
+    }
 
     /**
      * The command to run and its environment.

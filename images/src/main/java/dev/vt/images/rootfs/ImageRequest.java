@@ -15,12 +15,19 @@ import dev.vt.images.client.RegistryTrust;
  * @param arch the required architecture
  * @param route how to connect to the registry
  * @param tenant the org that needs the image; empty for a standalone VM
+ * @param pullAlways whether the registry must serve the manifest even if the image is cached
  */
 public record ImageRequest(
-        String repository, String digest, String os, String arch, RegistryRoute route, String tenant) {
+        String repository,
+        String digest,
+        String os,
+        String arch,
+        RegistryRoute route,
+        String tenant,
+        boolean pullAlways) {
     /** Creates a request without an org that allows any address and trusts the system's CAs. */
     public ImageRequest(String repository, String digest, String os, String arch, boolean plainHttp) {
-        this(repository, digest, os, arch, RegistryRoute.unguarded(plainHttp, RegistryTrust.SYSTEM), "");
+        this(repository, digest, os, arch, RegistryRoute.unguarded(plainHttp, RegistryTrust.SYSTEM), "", false);
     }
 
     public ImageReference reference() {

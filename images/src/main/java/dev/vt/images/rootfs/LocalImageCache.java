@@ -105,6 +105,12 @@ public final class LocalImageCache implements ImageCache {
         OciDigest digest = OciDigest.parse(request.digest());
         String key = key(digest);
         Tenant tenant = new Tenant(request.tenant(), !(credentials instanceof RegistryCredentials.Anonymous));
+        if (request.pullAlways()) {
+            // Cached layers are reused: their digests identify their content.
+            registries
+                    .repository(request.reference(), credentials, request.route())
+                    .manifest(digest.toString());
+        }
         RootFilesystem root = builds.run(key, limits.imageTime(), () -> {
             try {
                 Optional<RootFilesystem> finished = finished(key, request.platform());

@@ -37,7 +37,8 @@ class CacheGrantsTest {
     private RootFilesystem pull(String org, RegistryCredentials credentials) throws Exception {
         return registry.cache(directory.resolve("cache"), new CacheLimits(1L << 30, 0))
                 .rootfs(
-                        new ImageRequest(image.repository(), image.digest(), "linux", "amd64", image.route(), org),
+                        new ImageRequest(
+                                image.repository(), image.digest(), "linux", "amd64", image.route(), org, false),
                         credentials);
     }
 
@@ -74,6 +75,21 @@ class CacheGrantsTest {
         refuse("/", 401);
         assertThat(pull("org_b", ANONYMOUS)).isEqualTo(root);
         assertThatThrownBy(() -> pull("org_c", ANONYMOUS)).hasMessageContaining("requires a login");
+    }
+
+    @Test
+    void pullAlwaysNeedsTheManifestFromTheRegistryButReusesCachedLayers() throws Exception {
+        RootFilesystem root = pull("org_a", TestRegistry.TOKEN);
+        LocalImageCache cache = registry.cache(directory.resolve("cache"), new CacheLimits(1L << 30, 0));
+        ImageRequest always =
+                new ImageRequest(image.repository(), image.digest(), "linux", "amd64", image.route(), "org_a", true);
+
+        refuse("/blobs/", 404);
+        assertThat(cache.rootfs(always, TestRegistry.TOKEN)).isEqualTo(root);
+
+        refuse("/", 401);
+        assertThatThrownBy(() -> cache.rootfs(always, ANONYMOUS)).hasMessageContaining("requires a login");
+        assertThat(pull("org_a", ANONYMOUS)).isEqualTo(root);
     }
 
     @Test

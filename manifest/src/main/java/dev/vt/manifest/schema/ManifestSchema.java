@@ -59,7 +59,10 @@ public final class ManifestSchema {
                             text(1, 64),
                             "Name used to look up the app. The app is identified by its id, not by this name."),
                     key("project", text(1, 64), "Name of the project that contains the app."),
-                    key("description", text(0, 256), "Free-form description of the app.")),
+                    key(
+                            "description",
+                            text(0, 256),
+                            "A note for readers of the manifest. It does not change the description of the app in vt.")),
             "The app that this manifest belongs to.");
 
     private static final KnownKey IMAGE = key(
@@ -77,7 +80,8 @@ public final class ManifestSchema {
                             key(
                                             "pull_policy",
                                             choice("if_not_present", "always"),
-                                            "When to pull the image from the registry.")
+                                            "When a node contacts the registry: only if the image is not cached, or before every boot."
+                                                    + " The release's digest is pulled in both cases.")
                                     .or("if_not_present")),
                     "The image to run.")
             .or(Map.of());
@@ -371,26 +375,27 @@ public final class ManifestSchema {
                                             "args",
                                             ARGUMENTS,
                                             "Replaces the image's CMD and keeps its ENTRYPOINT; follows command if that is set."),
-                                    SCHEDULE,
-                                    SCHEDULE_TIMEOUT,
+                                    SCHEDULE.outsideGroupHash(),
+                                    SCHEDULE_TIMEOUT.outsideGroupHash(),
                                     WORKDIR_KEY,
                                     USER_KEY,
                                     VARS_KEY,
                                     PRESTART_KEY,
                                     key(
-                                            "prestart_timeout_seconds",
-                                            SECONDS_600,
-                                            "Time limit of the prestart command. Defaults to the value in [env]."),
+                                                    "prestart_timeout_seconds",
+                                                    SECONDS_600,
+                                                    "Time limit of the prestart command. Defaults to the value in [env].")
+                                            .outsideGroupHash(),
                                     RESOURCES,
-                                    SCALING,
+                                    SCALING.outsideGroupHash(),
                                     RESTART,
                                     PORTS,
                                     HEALTH,
-                                    MOUNTS,
-                                    SECRETS,
+                                    MOUNTS.outsideGroupHash(),
+                                    SECRETS.outsideGroupHash(),
                                     STOP,
-                                    PLACEMENT,
-                                    PROCESS_DEPLOY,
+                                    PLACEMENT.outsideGroupHash(),
+                                    PROCESS_DEPLOY.outsideGroupHash(),
                                     unsupported("build", "build the image separately and set image.ref")),
                             1,
                             16),
@@ -526,6 +531,9 @@ public final class ManifestSchema {
             ENVIRONMENTS,
             unsupported("build", "build the image separately and set image.ref"));
 
+    /** The keys of one process. */
+    public static final TableShape PROCESS = (TableShape) ((MapShape) PROCESSES.shape()).value();
+
     private ManifestSchema() {}
 
     private static TableShape processOverrides() {
@@ -546,11 +554,11 @@ public final class ManifestSchema {
     }
 
     private static KnownKey key(String name, Shape shape, String meaning) {
-        return new KnownKey(name, shape, null, null, null, meaning);
+        return new KnownKey(name, shape, null, null, null, meaning, true);
     }
 
     private static KnownKey unsupported(String name, String instead) {
-        return new KnownKey(name, text(0, 0), null, null, instead, "Not supported in this version.");
+        return new KnownKey(name, text(0, 0), null, null, instead, "Not supported in this version.", true);
     }
 
     private static TableShape table(KnownKey... keys) {

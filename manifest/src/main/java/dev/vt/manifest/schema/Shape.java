@@ -83,6 +83,7 @@ public sealed interface Shape {
      * @param defaultValue in JSON form (sizes in bytes), or null; {@code Map.of()} for a table fills in the defaults of
      *     its keys
      * @param unsupported the suggested alternative if the key is known but not supported, otherwise null
+     * @param inGroupHash for a key of a process, whether its value is an input of {@code group_spec_hash}
      */
     record KnownKey(
             String name,
@@ -90,22 +91,28 @@ public sealed interface Shape {
             @Nullable String absentCode,
             @Nullable Object defaultValue,
             @Nullable String unsupported,
-            String meaning) {
+            String meaning,
+            boolean inGroupHash) {
         KnownKey mandatory() {
             return mandatory("E_MISSING_KEY");
         }
 
         KnownKey mandatory(String code) {
-            return new KnownKey(name, shape, code, defaultValue, unsupported, meaning);
+            return new KnownKey(name, shape, code, defaultValue, unsupported, meaning, inGroupHash);
         }
 
         KnownKey or(Object value) {
-            return new KnownKey(name, shape, absentCode, value, unsupported, meaning);
+            return new KnownKey(name, shape, absentCode, value, unsupported, meaning, inGroupHash);
+        }
+
+        /** Marks a key of a process that does not define its instances, or that the hash covers in another way. */
+        KnownKey outsideGroupHash() {
+            return new KnownKey(name, shape, absentCode, defaultValue, unsupported, meaning, false);
         }
 
         /** Returns this key for use in an override, where nothing is required and no defaults are filled in. */
         KnownKey partial() {
-            return new KnownKey(name, partial(shape), null, null, unsupported, meaning);
+            return new KnownKey(name, partial(shape), null, null, unsupported, meaning, inGroupHash);
         }
 
         private static Shape partial(Shape shape) {

@@ -295,7 +295,7 @@ final class GroupRows {
                 : EffectiveProcess.read(tx, releaseId, inputs.get().envName(), processType)
                         .map(found -> GroupSpecHash.compute(
                                 releaseId,
-                                found.process().groupDocument(),
+                                found.process().settings().groupDocument(),
                                 attachments(event, tx, processType),
                                 inputs.get().secretsVersionId(),
                                 inputs.get().restartId(),

@@ -38,7 +38,9 @@ final class TaskWorkloads {
                 process.stop(),
                 process.stopSignalFromImage(),
                 process.placement(),
-                process.deploy());
+                process.deploy(),
+                process.pullAlways(),
+                process.settings());
         return new EffectiveProcess.Found(
                 task, found.imageRef(), found.imageDigest(), found.platforms(), found.manifestHash());
     }

@@ -56,6 +56,7 @@ final class WorkloadSpecs {
         document.remove("spec_hash");
         document.remove("startup");
         document.withObjectProperty("lifecycle").remove("stop_signal_explicit");
+        document.withObjectProperty("image").remove("pull_always");
         return withHash(instance, found, Digests.ofJson(document));
     }
 
@@ -139,7 +140,8 @@ final class WorkloadSpecs {
                 digest.equals(found.imageDigest()) ? null : found.imageDigest(),
                 digest,
                 "linux",
-                instance.arch());
+                instance.arch(),
+                found.process().pullAlways());
     }
 
     private static WorkloadSpec.Resources resources(ProcessSpec.Resources resources) {

@@ -5,40 +5,73 @@ import dev.vt.manifest.ProcessSpec.Resources;
 import dev.vt.manifest.Sizes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the differences between two specs of a process type. It shows the names of variables, never their values.
  */
 final class ProcessDiff {
+    /**
+     * The labels of released versions, in their order. The text is part of the plan hash, so this list never changes. A
+     * new key follows these under its own name.
+     */
+    private static final List<String> RELEASED_ORDER = List.of(
+            "resources",
+            "command",
+            "args",
+            "schedule",
+            "workdir",
+            "user",
+            "prestart",
+            "vars",
+            "ports",
+            "health",
+            "restart",
+            "stop",
+            "secrets",
+            "secrets.env",
+            "secrets.files",
+            "schedule timeout",
+            "scaling",
+            "placement",
+            "rollout");
+
     private ProcessDiff() {}
 
     static String of(ProcessSpec from, ProcessSpec to) {
+        List<String> labels = from.settings().changedKeys(to.settings()).stream()
+                .map(ProcessDiff::label)
+                .distinct()
+                .sorted(Comparator.comparingInt(
+                        label -> RELEASED_ORDER.contains(label) ? RELEASED_ORDER.indexOf(label) : Integer.MAX_VALUE))
+                .toList();
         List<String> parts = new ArrayList<>();
-        resources(from.resources(), to.resources(), parts);
-        named(parts, "command", from.command(), to.command());
-        named(parts, "args", from.args(), to.args());
-        named(parts, "schedule", from.schedule(), to.schedule());
-        named(parts, "workdir", from.workdir(), to.workdir());
-        named(parts, "user", from.user(), to.user());
-        named(parts, "prestart", from.prestart(), to.prestart());
-        variables(from.vars(), to.vars(), parts);
-        named(parts, "ports", from.ports(), to.ports());
-        named(parts, "health", from.health(), to.health());
-        named(parts, "restart", from.restart(), to.restart());
-        named(parts, "stop", from.stop(), to.stop());
-        named(parts, "secrets", from.secretsRequired(), to.secretsRequired());
-        named(parts, "secrets.env", from.secretsEnv(), to.secretsEnv());
-        named(parts, "secrets.files", from.secretsFiles(), to.secretsFiles());
-        named(parts, "schedule timeout", from.scheduleTimeoutSeconds(), to.scheduleTimeoutSeconds());
-        named(parts, "scaling", from.scaling(), to.scaling());
-        named(parts, "placement", from.placement(), to.placement());
-        named(parts, "rollout", from.deploy(), to.deploy());
+        for (String label : labels) {
+            switch (label) {
+                case "resources" -> resources(from.resources(), to.resources(), parts);
+                case "vars" -> variables(from.vars(), to.vars(), parts);
+                case "mounts" -> {
+                    // The plan lists attachments as changes of their own.
+                }
+                default -> parts.add(label);
+            }
+        }
         return String.join(", ", parts);
+    }
+
+    /** A table is named as a whole, except for the resources and secrets, whose other keys are named by their paths. */
+    private static String label(String path) {
+        String key = path.contains(".") ? path.substring(0, path.indexOf('.')) : path;
+        return switch (key) {
+            case "resources" -> path.matches("resources\\.(memory|cpu|disk)") ? key : path;
+            case "secrets" -> path.equals("secrets.required") ? key : path;
+            case "schedule_timeout_seconds" -> "schedule timeout";
+            case "deploy" -> "rollout";
+            default -> key;
+        };
     }
 
     /** Formats resources, for example {@code 256Mi, 0.5 cpu}. */
@@ -78,12 +111,6 @@ final class ProcessDiff {
         }
         if (!names.isEmpty()) {
             parts.add("vars " + String.join(" ", names));
-        }
-    }
-
-    private static void named(List<String> parts, String name, @Nullable Object from, @Nullable Object to) {
-        if (!Objects.equals(from, to)) {
-            parts.add(name);
         }
     }
 }

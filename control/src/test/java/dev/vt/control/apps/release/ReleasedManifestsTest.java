@@ -52,8 +52,11 @@ class ReleasedManifestsTest {
         for (String environment : List.of("prod", "staging")) {
             EffectiveManifest effective = manifest.effective(environment);
             lines.add(environment + " " + effective.hash());
-            effective.processes().forEach((name, process) -> lines.add(environment + "/" + name + " "
-                    + GroupSpecHash.compute("rel_1", process.groupDocument(), List.of(), null, null, null)));
+            effective
+                    .processes()
+                    .forEach((name, process) -> lines.add(environment + "/" + name + " "
+                            + GroupSpecHash.compute(
+                                    "rel_1", process.settings().groupDocument(), List.of(), null, null, null)));
         }
         assertThat(lines).isEqualTo(Files.readAllLines(expected));
     }

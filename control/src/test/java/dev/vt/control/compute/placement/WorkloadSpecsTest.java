@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.node.WorkloadSpec.Startup;
+import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
@@ -32,6 +33,20 @@ class WorkloadSpecsTest {
         assertThat(spec(manifest("")).specHash()).isEqualTo(released);
         assertThat(spec(manifest("stop.signal = 'TERM'")).specHash()).isEqualTo(released);
         assertThat(spec(manifest("")).specVersion()).isEqualTo(WorkloadSpec.V1);
+    }
+
+    @Test
+    void thePullPolicyReachesTheAgentWithoutChangingTheReleasedHash() {
+        WorkloadSpec spec = spec(manifest("[image]\npull_policy = 'always'"));
+        assertThat(spec.image().pullAlways()).isTrue();
+        assertThat(Json.convert(Json.toTree(spec), WorkloadSpec.class)).isEqualTo(spec);
+        assertThat(spec.specVersion()).isEqualTo(WorkloadSpec.V1);
+        ObjectNode released = (ObjectNode) Json.toTree(spec);
+        released.remove(List.of("spec_hash", "startup"));
+        released.withObjectProperty("image").remove("pull_always");
+        assertThat(spec.specHash()).isEqualTo(Digests.ofJson(released));
+        assertThat(Json.toTree(spec(manifest(""))).path("image").has("pull_always"))
+                .isFalse();
     }
 
     @Test
