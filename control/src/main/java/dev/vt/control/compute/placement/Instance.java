@@ -1,6 +1,5 @@
 package dev.vt.control.compute.placement;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.Owner;
@@ -109,78 +108,5 @@ public record Instance(
     /** Whether it is desired running and reported ready, and so accepts exec sessions and traffic. */
     public boolean ready() {
         return desired == DesiredState.RUNNING && status == InstanceStatus.READY;
-    }
-
-    /** Describes how the driver isolates the instance from others on its node. */
-    private String isolation() {
-        return switch (driver) {
-            case "container" -> "namespaces (weak)";
-            case "sim" -> "none";
-            default -> "vm";
-        };
-    }
-
-    ObjectNode json() {
-        ObjectNode out = row.json();
-        out.put("process_type", processType)
-                .put("node_id", nodeId)
-                .put("driver", driver)
-                .put("isolation", isolation())
-                .put("release_id", releaseId)
-                .put("secrets_version_id", secretsVersionId)
-                .put("deploy_id", deployId)
-                .put("group_spec_hash", groupSpecHash)
-                .put("overlay_ipv6", overlayIpv6);
-        out.putObject("resources")
-                .put("cpu_millis", cpuMillis)
-                .put("memory_bytes", memoryBytes)
-                .put("disk_bytes", diskBytes);
-        if (taskId != null) {
-            out.put("task_id", taskId);
-        }
-        out.put("status", status.word());
-        out.put("reason_code", reasonCode());
-        out.put("detail", detail);
-        out.put("boot_id", bootId.isEmpty() ? null : bootId);
-        out.put("restart_count", restartCount).put("exit_code", exitCode);
-        out.putObject("desired")
-                .put("state", desired.word())
-                .put("reason_code", desiredReason)
-                .put("since", desiredSince.toString());
-        out.putObject("actual")
-                .put("status", status.word())
-                .put("reason_code", statusReason)
-                .put("since", statusSince.toString());
-        var conditions = out.putArray("conditions");
-        conditions
-                .addObject()
-                .put("type", "ready")
-                .put("status", ready())
-                .put("reason_code", ready() ? null : reasonCode())
-                .put("detail", ready() ? null : detail)
-                .put("since", statusSince.toString());
-        return out;
-    }
-
-    /** Returns the API representation, with the status {@code unknown} if the instance's node does not report. */
-    ObjectNode json(Map<String, NodeOutage> outages) {
-        ObjectNode out = json();
-        NodeOutage outage = outages.get(nodeId);
-        if (outage != null && REPORTED.contains(status)) {
-            String why = outage.describe() + "; the instance was last reported " + status.word();
-            out.put("status", NodeOutage.UNKNOWN)
-                    .put("reason_code", outage.reasonCode())
-                    .put("detail", why);
-            ((ObjectNode) out.path("conditions").path(0))
-                    .put("status", false)
-                    .put("reason_code", outage.reasonCode())
-                    .put("detail", why);
-        }
-        return out;
-    }
-
-    /** Returns the node's reason code, or the scheduler's if the node gave none. */
-    private @Nullable String reasonCode() {
-        return statusReason != null ? statusReason : desiredReason;
     }
 }

@@ -9,6 +9,7 @@ import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Mutations;
@@ -82,13 +83,15 @@ final class PlacementHandlers {
                     .filter(call, "status", "shown_status")
                     .filter(call, "release_id")
                     .filter(call, "node_id")
-                    .page(call, handle, (row, context) -> Instance.of(row).json(outages));
+                    .page(
+                            call,
+                            handle,
+                            (row, context) -> RecordJson.write(InstanceResponse.of(Instance.of(row), outages)));
         });
     }
 
     private Reply get(Call call) {
-        return Reply.resource(
-                instances.require(call.org(), call.pathParameter("instance_id")).json(state.read(NodeOutage::all)));
+        return Reply.resource(show(instances.require(call.org(), call.pathParameter("instance_id"))));
     }
 
     /** Always returns one page: an environment has at most sixteen process types, plus those being removed. */
@@ -158,6 +161,10 @@ final class PlacementHandlers {
                     draft.change(Change.update("instance", instance.id(), instance.processType(), "restarting"));
                     draft.started("instance", instance.id());
                 },
-                id -> instances.find(id).map(instance -> instance.json(state.read(NodeOutage::all))));
+                id -> instances.find(id).map(this::show));
+    }
+
+    private ObjectNode show(Instance instance) {
+        return RecordJson.write(InstanceResponse.of(instance, state.read(NodeOutage::all)));
     }
 }

@@ -3,7 +3,11 @@ package dev.vt.control.compute.policy;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.control.framework.resource.JsonColumns;
+import dev.vt.control.framework.resource.Resource;
+import dev.vt.control.framework.resource.ResourceType;
+import dev.vt.control.framework.resource.Scope;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.scheduler.view.Policy;
 import dev.vt.scheduler.view.Strategy;
@@ -20,8 +24,19 @@ record PlacementPolicy(
         @Doc("Absent: the cluster's default.") @Nullable Strategy strategy,
         int priority,
         @Nullable Integer maxPerNode,
-        List<PlacementRule> rules) {
-    static final String KIND = "placement_policy";
+        List<PlacementRule> rules)
+        implements Resource {
+    static final ResourceType<PlacementPolicy> TYPE = new ResourceType<>(
+            "placement_policy",
+            "ppol",
+            Scope.CLUSTER,
+            AggregateTable.of(
+                            "placement_policies",
+                            "name text COLLATE \"C\" NOT NULL",
+                            "settings text COLLATE \"C\" NOT NULL")
+                    .indexedBy("name"),
+            PlacementPolicy::of,
+            PlacementPolicy.class);
 
     static PlacementPolicy of(ResultSet row) throws SQLException {
         PolicySettings settings = JsonColumns.read(row, "settings", PolicySettings.class);
@@ -34,12 +49,9 @@ record PlacementPolicy(
                 settings.rules());
     }
 
-    static AggregateKey key(String id) {
-        return new AggregateKey(KIND, id);
-    }
-
-    AggregateKey key() {
-        return key(row.id());
+    @Override
+    public AggregateKey key() {
+        return TYPE.key(id());
     }
 
     PolicySettings settings() {

@@ -31,14 +31,6 @@ public final class Policies {
                 .list());
     }
 
-    /** Returns the policy even if it is deleted. */
-    static Optional<PlacementPolicy> find(Handle handle, String id) {
-        return handle.createQuery("SELECT * FROM placement_policies WHERE id = :id")
-                .bind("id", id)
-                .map((row, context) -> PlacementPolicy.of(row))
-                .findOne();
-    }
-
     /** @param name null for a workload without a policy */
     public Policy named(@Nullable String name) {
         return name == null ? Policy.NONE : views.getOrDefault(name, Policy.missing(name));

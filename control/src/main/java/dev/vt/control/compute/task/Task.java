@@ -1,7 +1,5 @@
 package dev.vt.control.compute.task;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Owner;
@@ -11,7 +9,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -89,35 +86,5 @@ public record Task(
     /** When a task that has started runs out of time. */
     Instant deadline() {
         return Objects.requireNonNull(startedAt).plus(timeout);
-    }
-
-    /** Like {@link #json()}, but says so if the task's node does not report. */
-    ObjectNode json(Map<String, NodeOutage> outages) {
-        NodeOutage outage = status == TaskStatus.RUNNING && nodeId != null ? outages.get(nodeId) : null;
-        return outage == null
-                ? json()
-                : json().put("reason_code", outage.reasonCode())
-                        .put("detail", outage.describe() + ", so the task may no longer be running");
-    }
-
-    ObjectNode json() {
-        ObjectNode out = row.json()
-                .put("kind", kind.word())
-                .put("process_type", processType)
-                .put("release_id", releaseId)
-                .put("deploy_id", deployId)
-                .put("timeout_seconds", timeout.toSeconds())
-                .put("scheduled_for", Objects.toString(scheduledFor, null))
-                .put("reason", reason)
-                .put("status", status.word())
-                .put("instance_id", instanceId)
-                .put("node_id", nodeId)
-                .put("started_at", Objects.toString(startedAt, null))
-                .put("finished_at", Objects.toString(finishedAt, null))
-                .put("exit_code", exitCode)
-                .put("reason_code", reasonCode)
-                .put("detail", detail);
-        command.forEach(out.putArray("command")::add);
-        return out;
     }
 }

@@ -1,6 +1,5 @@
 package dev.vt.control.compute.task;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
@@ -12,6 +11,7 @@ import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Mutations;
@@ -19,10 +19,10 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
-import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +30,10 @@ import java.util.Set;
 
 /** HTTP endpoints for tasks and schedules. Starting and cancelling a task need the permissions of exec. */
 final class TaskHandlers {
+    /** A scheduled process and its latest runs. Its id is the process type. */
+    record ScheduleResponse(
+            String id, String envId, String processType, String schedule, Instant nextRunAt, List<TaskResponse> runs) {}
+
     private static final String ENV = "/v1/orgs/{org_id}/envs/{env_id}";
     private static final String ITEM = "/v1/orgs/{org_id}/tasks/{task_id}";
     private static final int RUNS_SHOWN = 5;
@@ -76,7 +80,7 @@ final class TaskHandlers {
                         "tasks.get",
                         ITEM,
                         read,
-                        call -> Reply.resource(task(call).json(outages()))),
+                        call -> Reply.resource(RecordJson.write(TaskResponse.of(task(call), outages())))),
                 Endpoint.post("tasks.cancel", ITEM + "/cancel", exec, this::cancel)
                         .auditedAs("task.cancel"),
                 Endpoint.get("tasks.output", ITEM + "/output/stream", Access.org("logs:read"), this::output)
@@ -94,7 +98,7 @@ final class TaskHandlers {
                 .filter(call, "kind")
                 .filter(call, "status")
                 .filter(call, "process_type")
-                .page(call, handle, (row, context) -> Task.of(row).json(outages)));
+                .page(call, handle, (row, context) -> RecordJson.write(TaskResponse.of(Task.of(row), outages))));
     }
 
     private Reply create(Call call) {
@@ -156,17 +160,17 @@ final class TaskHandlers {
     }
 
     private ObjectNode json(ScheduledProcesses.Entry process) {
-        ObjectNode out = Json.object()
-                .put("id", process.processType())
-                .put("env_id", process.envId())
-                .put("process_type", process.processType())
-                .put("schedule", process.schedule().expression())
-                .put("next_run_at", process.schedule().next(clock.instant()).toString());
-        ArrayNode recent = out.putArray("runs");
         Map<String, NodeOutage> outages = outages();
-        queries.runs(process.envId(), process.processType(), RUNS_SHOWN)
-                .forEach(task -> recent.add(task.json(outages)));
-        return out;
+        List<TaskResponse> runs = queries.runs(process.envId(), process.processType(), RUNS_SHOWN).stream()
+                .map(task -> TaskResponse.of(task, outages))
+                .toList();
+        return RecordJson.write(new ScheduleResponse(
+                process.processType(),
+                process.envId(),
+                process.processType(),
+                process.schedule().expression(),
+                process.schedule().next(clock.instant()),
+                runs));
     }
 
     private Map<String, NodeOutage> outages() {
@@ -174,7 +178,7 @@ final class TaskHandlers {
     }
 
     private Optional<ObjectNode> json(String id) {
-        return tasks.find(id).map(Task::json);
+        return tasks.find(id).map(TaskResponse::of).map(RecordJson::write);
     }
 
     private Task task(Call call) {

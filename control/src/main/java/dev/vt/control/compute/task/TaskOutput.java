@@ -10,6 +10,7 @@ import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.http.StreamSink;
 import dev.vt.control.framework.http.StreamSlots;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.iam.audit.ReadAudits;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -85,7 +86,7 @@ final class TaskOutput {
         }
 
         void run(boolean follow) throws InterruptedException {
-            send("task", Json.object().set("task", task.json()));
+            send("task", Json.object().set("task", RecordJson.write(TaskResponse.of(task))));
             while (follow && !task.status().isFinal() && !sink.ended()) {
                 read(true);
                 Thread.sleep(task.status().isFinal() ? Duration.ZERO : POLL);
@@ -105,7 +106,9 @@ final class TaskOutput {
                 }
             }
             if (!sink.ended()) {
-                send("done", Json.object().put("complete", complete).set("task", task.json()));
+                send(
+                        "done",
+                        Json.object().put("complete", complete).set("task", RecordJson.write(TaskResponse.of(task))));
             }
         }
 
@@ -150,7 +153,7 @@ final class TaskOutput {
             Task current = tasks.find(task.id()).orElseThrow(Refusals::notFound);
             if (current.row().resourceVersion() != task.row().resourceVersion()) {
                 task = current;
-                send("task", Json.object().set("task", task.json()));
+                send("task", Json.object().set("task", RecordJson.write(TaskResponse.of(task))));
             } else if (lastSent.plus(KEEP_ALIVE).isBefore(now)) {
                 send("head", Json.object());
             }

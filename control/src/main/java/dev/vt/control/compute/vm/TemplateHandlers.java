@@ -6,6 +6,7 @@ import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Mutations;
@@ -67,7 +68,7 @@ final class TemplateHandlers {
                 .filter(call, "name")
                 .equal("template", true)
                 .live()
-                .page(call, handle, (row, context) -> Vm.of(row).templateJson()));
+                .page(call, handle, (row, context) -> RecordJson.write(VmResponse.Template.of(Vm.of(row)))));
     }
 
     private Reply create(Call call) {

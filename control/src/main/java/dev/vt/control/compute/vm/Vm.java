@@ -1,7 +1,6 @@
 package dev.vt.control.compute.vm;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.framework.json.RecordJson;
@@ -21,7 +20,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -215,52 +213,5 @@ public record Vm(
 
     Precondition releaseName() {
         return new Precondition.Release(nameScope(definition.isTemplate()), name(), key());
-    }
-
-    /** Returns the API representation of a template. */
-    ObjectNode templateJson() {
-        ObjectNode out = row.json();
-        out.put("name", name());
-        describe(out);
-        String word = status == VmStatus.STOPPED ? "available" : status.word();
-        out.put("status", word).put("reason_code", reasonCode);
-        return out.put("node_id", place == null ? null : place.nodeId()).put("source_id", definition.sourceId());
-    }
-
-    private void describe(ObjectNode out) {
-        ObjectNode image = out.putObject("image")
-                .put("ref", definition.image().ref())
-                .put("digest", definition.image().digest());
-        if (definition.image().firmware() != null) {
-            image.put("firmware", definition.image().firmware());
-            image.set("ssh_keys", Json.toTree(definition.image().sshKeys()));
-        }
-        out.set("command", Json.toTree(definition.command()));
-        out.set("resources", RecordJson.write(definition.resources()));
-        out.set("labels", Json.toTree(new TreeMap<>(definition.labels())));
-        out.put("protected", definition.isProtected());
-    }
-
-    ObjectNode json() {
-        ObjectNode out = row.json();
-        out.put("name", name());
-        describe(out);
-        placement.addTo(out);
-        out.put("nested_virtualization", nested);
-        out.put("desired_state", desired.word()).put("status", status.word());
-        out.put("reason_code", reasonCode).put("detail", detail).put("exit_code", exitCode);
-        out.put("status_since", statusSince.toString()).put("run_epoch", runEpoch);
-        out.put("node_id", place == null ? null : place.nodeId());
-        out.put("driver", place == null ? definition.driver() : place.driver());
-        out.put("overlay_ipv6", place == null ? null : place.overlayIpv6());
-        out.put("source_id", definition.sourceId());
-        out.set("restored_from", restoredFrom == null ? null : RecordJson.write(restoredFrom));
-        if (operation == null) {
-            return out.putNull("operation");
-        }
-        out.putObject("operation")
-                .put("id", operation.id())
-                .put("kind", operation.kind().word());
-        return out;
     }
 }

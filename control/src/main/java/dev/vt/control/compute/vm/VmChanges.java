@@ -6,6 +6,7 @@ import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Mutations;
@@ -54,7 +55,7 @@ final class VmChanges {
     Optional<ObjectNode> read(String id) {
         return vms.find(id)
                 .filter(vm -> vm.status() != VmStatus.DELETED)
-                .map(vm -> templates ? vm.templateJson() : vms.show(vm));
+                .map(vm -> templates ? RecordJson.write(VmResponse.Template.of(vm)) : vms.show(vm));
     }
 
     Reply change(Call call, Function<Vm, VmCommand> command, Accepted accepted) {

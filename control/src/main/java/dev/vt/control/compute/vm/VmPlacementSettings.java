@@ -1,6 +1,5 @@
 package dev.vt.control.compute.vm;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.json.Schema.Name;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Ref;
@@ -29,10 +28,5 @@ public record VmPlacementSettings(
 
     VmPlacementSettings preemptedFor(String vmId) {
         return new VmPlacementSettings(policy, preemptible, nodeId, vmId);
-    }
-
-    void addTo(ObjectNode vm) {
-        vm.put("policy", policy).put("preemptible", preemptible);
-        vm.put("requested_node_id", nodeId).put("preempted_by", preemptedBy);
     }
 }

@@ -1,11 +1,9 @@
 package dev.vt.control.compute.vm;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.cluster.metric.ServerMetrics.Reading;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.fleet.recovery.Recoveries;
-import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.kernel.lease.Fencing;
 import java.util.EnumSet;
@@ -17,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows VMs with the status that is known, which is {@code unknown} while their node does not report. Valid for one
@@ -73,29 +72,27 @@ public final class VmViews {
                 "reported", REPORTED.stream().map(VmStatus::word).collect(Collectors.joining(",")));
     }
 
-    /** Returns the API representation of a VM. */
-    public ObjectNode json(Vm vm) {
-        VmHaStatus protection = ha(vm);
-        ObjectNode out = vm.json().set("ha", RecordJson.write(protection));
-        if (vm.place() != null && unconfirmed.contains(vm.place().nodeId()) && vm.status() != VmStatus.ERROR) {
-            out.put("status", NodeOutage.UNKNOWN)
-                    .put("reason_code", "recovery_in_progress")
-                    .put(
-                            "detail",
-                            "the VM was " + vm.status().word()
-                                    + " in the restored backup; see vt cluster recovery status");
+    /** The status that users see, with its reason. */
+    public record KnownStatus(
+            String status,
+            @Nullable String reasonCode,
+            @Nullable String detail) {}
+
+    public KnownStatus status(Vm vm) {
+        NodeOutage outage = outage(vm).orElse(null);
+        if (outage != null) {
+            VmHaStatus protection = ha(vm);
+            return protection.detail() == null
+                    ? new KnownStatus(NodeOutage.UNKNOWN, outage.reasonCode(), detail(vm, outage))
+                    : new KnownStatus(NodeOutage.UNKNOWN, protection.state().word(), protection.detail());
         }
-        outage(vm).ifPresent(outage -> {
-            String waitsFor = protection.detail();
-            out.put("status", NodeOutage.UNKNOWN)
-                    .put(
-                            "reason_code",
-                            waitsFor == null
-                                    ? outage.reasonCode()
-                                    : protection.state().word())
-                    .put("detail", waitsFor == null ? detail(vm, outage) : waitsFor);
-        });
-        return out;
+        if (vm.place() != null && unconfirmed.contains(vm.place().nodeId()) && vm.status() != VmStatus.ERROR) {
+            return new KnownStatus(
+                    NodeOutage.UNKNOWN,
+                    "recovery_in_progress",
+                    "the VM was " + vm.status().word() + " in the restored backup; see vt cluster recovery status");
+        }
+        return new KnownStatus(vm.status().word(), vm.reasonCode(), vm.detail());
     }
 
     public VmHaStatus ha(Vm vm) {
@@ -147,9 +144,7 @@ public final class VmViews {
                 .filter(vm -> outage(vm).isPresent())
                 .limit(MAX_CONDITIONS)
                 .map(vm -> new ClusterCondition(
-                        "vm_unavailable",
-                        "VM " + vm.name() + ": " + json(vm).path("detail").asText(),
-                        vm.id()))
+                        "vm_unavailable", "VM " + vm.name() + ": " + status(vm).detail(), vm.id()))
                 .toList();
     }
 

@@ -84,7 +84,7 @@ public final class Vms {
     }
 
     ObjectNode show(Handle handle, VmViews views, Vm vm) {
-        return views.json(vm).set("backup", RecordJson.write(protection(handle, vm)));
+        return RecordJson.write(VmResponse.of(vm, views.status(vm), views.ha(vm), protection(handle, vm)));
     }
 
     /** Returns the problems of VMs that {@code vt cluster status} shows. */

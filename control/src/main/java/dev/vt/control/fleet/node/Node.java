@@ -10,7 +10,6 @@ import dev.vt.kernel.Json;
 import java.net.InetAddress;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,23 +122,5 @@ public record Node(
                 ? new NodeState.Gone()
                 : new NodeState.Member(
                         state, health, inventoryJson, agentVersion, labels, fenced, overlayKey, drainForced, detail);
-    }
-
-    ObjectNode json() {
-        ObjectNode out = row.json();
-        out.put("name", name).put("state", state.wire()).put("health", health.wire());
-        out.put("reason_code", reasonCode).put("detail", detail);
-        out.put("drain_forced", drainForced).put("fenced", fenced);
-        ObjectNode labelsNode = out.putObject("labels");
-        new TreeMap<>(labels).forEach(labelsNode::put);
-        out.put("overlay_ipv6", overlayIpv6).put("address_block", addressBlock());
-        out.put("cert_fingerprint", certificate.fingerprint());
-        Instant notAfter = certificate.notAfter();
-        out.put("cert_not_after", notAfter == null ? null : notAfter.toString());
-        out.put("wireguard_public_key", overlayKey.publicKey()).put("overlay_key_generation", overlayKey.generation());
-        underlay.forEach(out.putArray("underlay")::add);
-        out.set("inventory", inventoryJson);
-        out.set("allocatable", allocatable.json());
-        return out.put("agent_version", agentVersion);
     }
 }

@@ -1,8 +1,6 @@
 package dev.vt.control.fleet.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.kernel.Json;
 
 /**
  * The resources of a node that workloads can be allocated.
@@ -19,12 +17,5 @@ public record NodeCapacity(long cpuMillis, long memoryBytes, long diskBytes) {
                 inventory.path("cpu_millis").asLong(),
                 Math.max(0, memory - HOST_MEMORY - memory / 20),
                 inventory.path("disk_bytes").asLong());
-    }
-
-    ObjectNode json() {
-        return Json.object()
-                .put("cpu_millis", cpuMillis)
-                .put("memory_bytes", memoryBytes)
-                .put("disk_bytes", diskBytes);
     }
 }

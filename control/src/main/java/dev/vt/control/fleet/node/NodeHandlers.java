@@ -248,16 +248,6 @@ final class NodeHandlers {
 
     /** Returns the node's row together with its latest heartbeat, which is held in memory only. */
     private ObjectNode show(Node node) {
-        ObjectNode out = node.json();
-        out.put("connected", connected.test(node.id()));
-        out.put("flapping", conditions.flapping(node.id()));
-        out.put("clock_skew", conditions.clockSkew(node.id()));
-        out.set("signals", RecordJson.write(heartbeats.signals(node.id())));
-        heartbeats.last(node.id()).ifPresent(last -> {
-            out.put("observed_at", last.at().toString());
-            out.put("plan_cursor", last.cursorEventId());
-            out.set("observed", last.observed());
-        });
-        return out;
+        return RecordJson.write(NodeResponse.of(node, connected.test(node.id()), conditions, heartbeats));
     }
 }

@@ -11,6 +11,7 @@ import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ResourceType;
 import dev.vt.control.framework.resource.Scope;
 import dev.vt.kernel.Json;
+import java.util.EnumSet;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -107,9 +108,10 @@ public final class FragmentGenerator {
             return schemas.reference(name(record));
         }
         ObjectNode schema = schemas.object(record);
-        if (type != null && record == type.response()) {
+        // The released schemas of cluster resources list the owner ids as optional, so those stay.
+        if (type != null && record == type.response() && type.scope() != Scope.CLUSTER) {
             // A resource has the ids of its scope and of the levels above, and no others.
-            for (Scope level : Scope.values()) {
+            for (Scope level : EnumSet.range(Scope.ORG, Scope.ENV)) {
                 if (level.compareTo(type.scope()) <= 0) {
                     schema.withArrayProperty("required").add(level.idField());
                 } else {

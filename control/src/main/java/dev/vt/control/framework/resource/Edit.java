@@ -139,6 +139,6 @@ public final class Edit<E> {
 
     /** Claims are stored, so this format cannot change. */
     private String nameScope() {
-        return type.name() + "_name:" + type.scope().id(owner);
+        return type.name() + "_name" + type.scope().claimSuffix(owner);
     }
 }

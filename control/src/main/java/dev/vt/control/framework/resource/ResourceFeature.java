@@ -87,7 +87,7 @@ public abstract class ResourceFeature<R extends Resource, E> implements Feature 
     }
 
     @Override
-    public final List<Projection> coreProjections() {
+    public List<Projection> coreProjections() {
         return List.of(projection);
     }
 
@@ -105,7 +105,8 @@ public abstract class ResourceFeature<R extends Resource, E> implements Feature 
     protected final Endpoint list(
             String summary, String path, Access access, Function<Call, ListQuery> rows, String... filters) {
         Handler handler = call -> {
-            ListQuery query = rows.apply(call).in(call.org()).live(call);
+            ListQuery all = rows.apply(call);
+            ListQuery query = (type.scope() == Scope.CLUSTER ? all : all.in(call.org())).live(call);
             Arrays.stream(filters)
                     .filter(name -> !name.equals("include_deleted"))
                     .forEach(name -> query.filter(call, name));
@@ -117,7 +118,13 @@ public abstract class ResourceFeature<R extends Resource, E> implements Feature 
     }
 
     protected final Endpoint get(String summary, String path, Access access) {
-        Handler handler = call -> Reply.resource(type.json(queries.require(call.org(), id(call))));
+        Handler handler = call -> {
+            R resource = find(call);
+            if (resource.row().deleted()) {
+                throw Refusals.deleted();
+            }
+            return Reply.resource(type.json(resource));
+        };
         return Endpoint.get(operation("get"), path, access, handler)
                 .withSignature(new Signature(summary, Kind.GET, null, type.response()));
     }
@@ -173,21 +180,26 @@ public abstract class ResourceFeature<R extends Resource, E> implements Feature 
                 .withSignature(new Signature(summary, Kind.DELETE, null, type.response()));
     }
 
+    /** Starts a new resource of the cluster's scope. */
+    protected final Edit<E> add(Draft draft, String name) {
+        return add(draft, Owner.NONE, name);
+    }
+
     /** Starts a new resource that belongs directly to an org. */
     protected final Edit<E> add(Draft draft, OrgScope org, String name) {
-        return add(draft, new AggregateKey("org", org.orgId()), Owner.org(org.orgId()), name);
+        return add(draft, Owner.org(org.orgId()), name).requireAlive(new AggregateKey("org", org.orgId()));
     }
 
     /** Starts a new resource below a parent, which must still exist when the batch is applied. */
     protected final Edit<E> add(Draft draft, Resource parent, String name) {
         draft.id(parent.key().type(), parent.id());
-        return add(draft, parent.key(), parent.owner(), name);
+        return add(draft, parent.owner(), name).requireAlive(parent.key());
     }
 
-    private Edit<E> add(Draft draft, AggregateKey parent, Owner parentOwner, String name) {
+    private Edit<E> add(Draft draft, Owner parentOwner, String name) {
         String id = draft.newId(type.idPrefix());
         draft.target(type.key(id), 0);
-        return new Edit<>(type, codec, draft, id, type.owner(parentOwner, id), name, false).requireAlive(parent);
+        return new Edit<>(type, codec, draft, id, type.owner(parentOwner, id), name, false);
     }
 
     /** Starts a change of an existing resource. The handler runs again if the resource changes before the batch is applied. */
@@ -205,12 +217,16 @@ public abstract class ResourceFeature<R extends Resource, E> implements Feature 
 
     /** Runs a mutation and responds with the draft's resource and the receipt. */
     protected final Reply mutate(Call call, Consumer<Draft> attempt) {
-        return mutations.run(call, attempt, id -> queries.find(call.org(), id).map(type::json));
+        return mutations.run(call, attempt, id -> find(call, id).map(type::json));
     }
 
     /** Returns the resource in the path, even if it was deleted. */
     protected final R find(Call call) {
-        return queries.find(call.org(), id(call)).orElseThrow(Refusals::notFound);
+        return find(call, id(call)).orElseThrow(Refusals::notFound);
+    }
+
+    private Optional<R> find(Call call, String id) {
+        return type.scope() == Scope.CLUSTER ? queries.findInCluster(id) : queries.find(call.org(), id);
     }
 
     private String id(Call call) {

@@ -35,6 +35,11 @@ public class ResourceQueries<R extends Resource> {
         return resource;
     }
 
+    /** Returns a resource of the cluster's scope, even if it was deleted. Never returns one that an org owns. */
+    public final Optional<R> findInCluster(String id) {
+        return select("org_id IS NULL AND id = ?", id).stream().findFirst();
+    }
+
     /** Returns the resources of any org that match an SQL condition with {@code ?} parameters, oldest first. */
     protected final List<R> select(String condition, Object... arguments) {
         String sql = "SELECT * FROM " + type.table().name() + " WHERE " + condition + " ORDER BY id";

@@ -3,8 +3,10 @@ package dev.vt.control.framework.resource;
 import dev.vt.eventlog.Owner;
 import java.util.Objects;
 
-/** A level of the tenant hierarchy. Every resource belongs to one org, project, app or environment. */
+/** A level of the tenant hierarchy. Every resource belongs to the cluster, or to one org, project, app or environment. */
 public enum Scope {
+    /** Has no owner ids. Only operators reach its resources. */
+    CLUSTER("cluster", "cluster"),
     ORG("org", "org"),
     PROJECT("project", "project"),
     APP("app", "app"),
@@ -32,9 +34,15 @@ public enum Scope {
         return aggregateType.equals(ENV.aggregateType) ? ENV.label : aggregateType.replace('_', ' ');
     }
 
-    String id(Owner owner) {
+    /** Returns what follows a resource type in the scope of a name claim. */
+    String claimSuffix(Owner owner) {
+        return this == CLUSTER ? "" : ":" + id(owner);
+    }
+
+    private String id(Owner owner) {
         return Objects.requireNonNull(
                 switch (this) {
+                    case CLUSTER -> throw new IllegalStateException("the cluster is no owner");
                     case ORG -> owner.orgId();
                     case PROJECT -> owner.projectId();
                     case APP -> owner.appId();

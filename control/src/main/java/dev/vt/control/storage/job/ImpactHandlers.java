@@ -93,7 +93,7 @@ final class ImpactHandlers {
         return Json.object()
                 .put("vm_id", vm.id())
                 .put("name", vm.name())
-                .put("status", views.json(vm).path("status").asText())
+                .put("status", views.status(vm).status())
                 .put("size_bytes", vm.definition().resources().diskBytes())
                 .put("ha_state", views.ha(vm).state().word())
                 .put("last_backup_id", backup == null ? null : backup.backupId())

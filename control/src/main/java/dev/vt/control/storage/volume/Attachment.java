@@ -1,6 +1,7 @@
 package dev.vt.control.storage.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Owner;
@@ -47,9 +48,6 @@ public record Attachment(AggregateRow row, AttachmentDefinition definition, bool
     }
 
     ObjectNode json() {
-        ObjectNode out = row.json();
-        out.setAll(AttachmentEvent.CODEC.payload(new AttachmentEvent.Created(definition)));
-        out.put("held", held);
-        return out;
+        return RecordJson.write(VolumeResponse.AttachmentResponse.of(this));
     }
 }

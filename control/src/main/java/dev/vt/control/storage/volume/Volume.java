@@ -1,13 +1,11 @@
 package dev.vt.control.storage.volume;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Owner;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -101,21 +99,5 @@ public record Volume(
                         ? new VolumeState.Held(definition, status, reasonCode)
                         : new VolumeState.Live(definition, status, reasonCode);
         };
-    }
-
-    /** @param hold how long the data of a deleted volume is retained */
-    ObjectNode json(Duration hold) {
-        ObjectNode out = row.json();
-        out.setAll(VolumeEvent.CODEC.payload(new VolumeEvent.Created(definition)));
-        Instant deletedAt = row.deletedAt();
-        boolean held = state() instanceof VolumeState.Held;
-        out.put("status", held ? VolumeStatus.DELETING.word() : status.word());
-        out.put("reason_code", reasonCode).put("detail", detail);
-        out.put("status_since", statusSince.toString());
-        if (held && deletedAt != null) {
-            out.put("held_until", deletedAt.plus(hold).toString());
-        }
-        out.set("attachment", attachment == null ? null : attachment.json());
-        return out;
     }
 }

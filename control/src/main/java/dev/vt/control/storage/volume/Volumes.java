@@ -9,6 +9,7 @@ import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
@@ -251,9 +252,8 @@ public final class Volumes {
     }
 
     ObjectNode json(Handle handle, Volume volume) {
-        ObjectNode out = volume.json(config.get().undeleteWithin());
-        out.set("recovery", recovery.of(handle, volume.id()));
-        return out;
+        return RecordJson.write(
+                VolumeResponse.of(volume, config.get().undeleteWithin(), recovery.of(handle, volume.id())));
     }
 
     StorageSection settings() {

@@ -114,10 +114,10 @@ class TaskPlannerTest {
         Task running = task(TaskStatus.RUNNING, null);
         Task finished = task(TaskStatus.SUCCEEDED, null);
 
-        assertThat(running.json(outages).path("reason_code").asText()).isEqualTo("node_suspect");
-        assertThat(running.json(outages).path("detail").asText()).startsWith("node fra-1 is suspect");
-        assertThat(running.json(Map.of())).isEqualTo(running.json());
-        assertThat(finished.json(outages)).isEqualTo(finished.json());
+        assertThat(TaskResponse.of(running, outages).reasonCode()).isEqualTo("node_suspect");
+        assertThat(TaskResponse.of(running, outages).detail()).startsWith("node fra-1 is suspect");
+        assertThat(TaskResponse.of(running).reasonCode()).isEqualTo(running.reasonCode());
+        assertThat(TaskResponse.of(finished, outages)).isEqualTo(TaskResponse.of(finished));
     }
 
     @Test

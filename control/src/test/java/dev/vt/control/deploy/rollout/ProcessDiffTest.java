@@ -47,7 +47,8 @@ class ProcessDiffTest {
         String defaults = "schedule_timeout_seconds = 3600\nsecrets = { env = false, files = false }\n"
                 + "deploy.max_surge = 1\nstop.signal = 'TERM'\nprestart_timeout_seconds = 5";
 
-        assertThat(ProcessDiff.of(process(scheduled), process(scheduled + defaults))).isEmpty();
+        assertThat(ProcessDiff.of(process(scheduled), process(scheduled + defaults)))
+                .isEmpty();
     }
 
     @Test
@@ -55,7 +56,8 @@ class ProcessDiffTest {
         String shared = "[env]\nuser = 'app'\nprestart = ['a']\nvars.C = '1'\n[deploy]\nmax_surge = 2";
 
         assertThat(ProcessDiff.of(process(BASE), process(BASE + shared))).isEqualTo("user, prestart, vars +C, rollout");
-        assertThat(ProcessDiff.of(process(BASE), process(BASE + "[deploy]\nrelease_command = ['a']"))).isEmpty();
+        assertThat(ProcessDiff.of(process(BASE), process(BASE + "[deploy]\nrelease_command = ['a']")))
+                .isEmpty();
     }
 
     @Test

@@ -34,6 +34,36 @@ class ResourceFeatureTest {
     }
 
     @Test
+    void aClusterResourceHasNoOwnerAndAClusterWideName() {
+        String path = "/v1/placement-policies";
+        TestReply created = server.operator().post(path, Json.object().put("name", "fast"));
+        String item = path + "/" + created.id();
+
+        assertThat(server.operator().get(item).json().has("org_id")).isFalse();
+        assertThat(server.operator().get(path + "?name=fast").json().path("items"))
+                .hasSize(1);
+        assertThat(server.operator()
+                        .post(path, Json.object().put("name", "fast"))
+                        .code())
+                .isEqualTo("name_taken");
+        assertThat(server.operator().patch(item, Json.object()).receiptStatus()).isEqualTo("unchanged");
+        assertThat(server.operator()
+                        .patch(item, Json.object().put("priority", 7))
+                        .resource()
+                        .path("priority")
+                        .asInt())
+                .isEqualTo(7);
+
+        assertThat(server.operator().delete(item).receiptStatus()).isEqualTo("applied");
+        assertThat(server.operator().get(item).code()).isEqualTo("resource_deleted");
+        assertThat(server.operator().patch(item, Json.object()).code()).isEqualTo("resource_deleted");
+        assertThat(server.operator()
+                        .post(path, Json.object().put("name", "fast"))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    @Test
     void anUpdateAppendsOnlyWhatChanges() {
         TestClient client = server.operator();
         String item = path("/projects/" + createProject().id());
