@@ -27,6 +27,7 @@ source e2e/failover/steps.sh
 source e2e/failover/disks.sh
 source e2e/failover/faults.sh
 source e2e/failover/disaster.sh
+source e2e/failover/backups.sh
 
 all_steps() { printf '%s\n' up site workloads disks node_killed node_returns node_cut_off drain_and_leader_killed false_alarms servers_destroyed restored_data summary; }
 

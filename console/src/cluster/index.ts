@@ -83,7 +83,6 @@ export default {
       { group: 'Compute', label: 'VMs', icon: 'vm', href: '/cluster/vms', order: 10 },
       { group: 'Compute', label: 'Templates', icon: 'copy', href: '/cluster/templates', order: 20 },
       { group: 'Compute', label: 'Disks', icon: 'disk', href: '/cluster/disks', order: 22 },
-      { group: 'Compute', label: 'VM backups', icon: 'clock', href: '/cluster/vm-backups', order: 24 },
       { group: 'Compute', label: 'Networks', icon: 'network', href: '/cluster/networks', order: 30 },
       { group: 'Compute', label: 'Placement', icon: 'layers', href: '/cluster/placement', order: 40 },
       { group: 'Cluster', label: 'Health', icon: 'check', href: '/cluster/health', order: 5 },

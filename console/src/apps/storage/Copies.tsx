@@ -20,7 +20,7 @@ export function Backups({ volume }: VolumeProps) {
       needs="developer"
       disabled={whileDeleted(volume)}
       description={`Copies ${volume.name} to the backup store while its process keeps running.`}
-      command={() => ['vt', 'backups', 'create', '--volume', volume.name, '--org', org.name]}
+      command={() => ['vt', 'volumes', 'backups', 'create', volume.name, '--org', org.name]}
       run={(_, key) => send('post', BACKUPS, volumePath(volume), { body: {}, key })}
     />
   );
@@ -49,12 +49,12 @@ function BackupActions({ backup }: { backup: Schema<'VolumeBackup'> }) {
   return (
     <>
       <Action
-        label="Verify"
-        title="Verify backup"
+        label="Drill"
+        title="Test backup"
         small
         needs="developer"
         description="Restores the backup to a temporary volume, checks all data and discards the copy."
-        command={() => ['vt', 'backups', 'verify', backup_id, '--org', org]}
+        command={() => ['vt', 'volumes', 'backups', 'drill', backup_id, '--org', org]}
         run={(_, key) =>
           send('post', '/v1/orgs/{org_id}/backups/{backup_id}/verify', { org_id, backup_id }, { body: {}, key })
         }
@@ -73,16 +73,7 @@ function BackupActions({ backup }: { backup: Schema<'VolumeBackup'> }) {
             codes: ['name_taken'],
           },
         }}
-        command={({ name }) => [
-          'vt',
-          'restores',
-          'create',
-          '--backup',
-          backup_id,
-          name && ['--name', name],
-          '--org',
-          org,
-        ]}
+        command={({ name }) => ['vt', 'volumes', 'backups', 'restore', backup_id, name && ['--as', name], '--org', org]}
         run={({ name }, key) =>
           send(
             'post',

@@ -82,7 +82,7 @@ function BackupTable({ vm }: { vm?: Vm }) {
         { header: '', cell: (backup) => <BackupActions backup={backup} /> },
       ]}
       empty={
-        <Empty icon="shield" title="No backups" command={['vt', 'vms', 'backup', vm?.name ?? 'VM']}>
+        <Empty icon="shield" title="No backups" command={['vt', 'vms', 'backups', 'create', vm?.name ?? 'VM']}>
           Without a backup, a VM is lost with the disk of its node.
         </Empty>
       }

@@ -19,7 +19,7 @@ export function BackUpNow({ vm }: { vm: Vm }) {
       disabled={
         vm.node_id ? vm.status === 'unknown' && 'Its node does not report' : 'The VM has no disk until its first start'
       }
-      command={() => ['vt', 'vms', 'backup', vm.name]}
+      command={() => ['vt', 'vms', 'backups', 'create', vm.name]}
       run={(_, key) => send('post', '/v1/vms/{vm_id}/backups', { vm_id: vm.id }, { key })}
     />
   );
@@ -59,7 +59,7 @@ export function BackupActions({ backup }: { backup: Backup }) {
         title={running ? 'Cancel backup' : 'Delete backup'}
         description={backup.status === 'succeeded' && 'The backup can no longer be restored.'}
         confirm={backup.status === 'succeeded' ? name : undefined}
-        command={() => ['vt', 'vms', 'delete-backup', name, backup.id]}
+        command={() => ['vt', 'vms', 'backups', 'delete', name, backup.id]}
         run={(_, key) => send('delete', '/v1/vm-backups/{vm_backup_id}', { vm_backup_id: backup.id }, { key })}
       />
     </>
@@ -93,9 +93,9 @@ function Restore({ backup, name, replaces }: { backup: Backup; name: string; rep
       command={(values) => [
         'vt',
         'vms',
+        'backups',
         'restore',
-        name,
-        ['--backup', backup.id],
+        backup.id,
         !replaces && ['--as', values.name || 'NAME'],
         values.node_id && ['--node', nameOf(nodes, values.node_id)],
         values.start && '--start',

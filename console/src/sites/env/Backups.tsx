@@ -29,6 +29,7 @@ type Scope = Backup['scope'];
 
 const MAX_BACKUPS = 1000;
 const FREQUENCIES = ['off', 'hourly', 'daily', 'weekly'] as const;
+const INTERVALS: Record<string, string> = { off: 'off', hourly: '1h', daily: '1d', weekly: '7d' };
 const SCOPES = ['full', 'db', 'files'] as const;
 const SCOPE_LABELS = { full: 'Database and files', db: 'Database', files: 'Files' };
 
@@ -249,10 +250,10 @@ function Schedule({ env }: EnvProps) {
                 'vt',
                 'sites',
                 'backups',
-                'schedule',
+                'policy',
                 envLabel(env),
-                ['--frequency', values.frequency, '--hour', values.hour_utc, '--scope', values.scope],
-                values.retention_days && ['--retention-days', values.retention_days],
+                ['--every', INTERVALS[values.frequency], '--hour', values.hour_utc, '--scope', values.scope],
+                ['--keep-for', values.retention_days ? `${values.retention_days}d` : 'default'],
                 ['--org', org.name],
               ]}
               run={(values, key) => {

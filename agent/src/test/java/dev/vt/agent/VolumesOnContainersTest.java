@@ -159,7 +159,7 @@ class VolumesOnContainersTest extends NodeWithVolumes {
         Workloads two = writer(2).mounts(mount(A, UUID_A, "/data", false));
         plan(List.of(present()), two.running(1));
         assertThat(awaitReason(two, "volume_conversion_failed").getDetail())
-                .contains("the file system is damaged", "vt backups list --volume " + A);
+                .contains("the file system is damaged", "vt volumes backups list " + A);
         Await.until(
                 "the volume reports it",
                 () -> server.volumes.getLast().getDetail().contains("damaged"));

@@ -15,7 +15,6 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
@@ -83,7 +82,7 @@ public final class Cli {
         if (e instanceof UnmatchedArgumentException unmatched
                 && !unmatched.getUnmatched().isEmpty()) {
             String word = unmatched.getUnmatched().getFirst();
-            Set<String> known = new TreeSet<>(line.getSubcommands().keySet());
+            Set<String> known = CommandTree.visibleNames(line);
             known.addAll(line.getCommandSpec().optionsMap().keySet());
             message = "'" + word + "' is not a command or flag of "
                     + line.getCommandSpec().qualifiedName()
@@ -92,7 +91,7 @@ public final class Cli {
                             .orElse("");
         } else if (line.getCommandSpec().userObject() instanceof CommandTree.Parent) {
             message = line.getCommandSpec().qualifiedName() + " requires a subcommand: "
-                    + String.join(", ", new TreeSet<>(line.getSubcommands().keySet()));
+                    + String.join(", ", CommandTree.visibleNames(line));
         }
         return CliError.usage("invalid_argument", message.lines().findFirst().orElse(message), fix);
     }

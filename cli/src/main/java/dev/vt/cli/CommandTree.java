@@ -11,7 +11,10 @@ import dev.vt.cli.shell.Shell;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -50,6 +53,16 @@ public final class CommandTree {
     /** Returns a command line with the former name of its command, if it has one, replaced by the current name. */
     public static List<String> withCurrentNames(List<String> arguments) {
         return FormerNames.resolve(REGISTRY, arguments);
+    }
+
+    /** Returns the names and aliases of the subcommands that are not hidden. */
+    static Set<String> visibleNames(CommandLine parent) {
+        Set<String> names = new TreeSet<>(parent.getSubcommands().keySet());
+        names.removeIf(name -> Objects.requireNonNull(parent.getSubcommands().get(name))
+                .getCommandSpec()
+                .usageMessage()
+                .hidden());
+        return names;
     }
 
     /** Renders {@code vt help --all}. */
@@ -106,6 +119,7 @@ public final class CommandTree {
         if (summary.isPresent()) {
             line.getCommandSpec().usageMessage().description(summary.get());
         }
+        line.getCommandSpec().usageMessage().hidden(definition.isHidden());
         definitions.put(line.getCommandSpec(), definition);
         if (withSubcommands) {
             CommandSet subcommands = definition.loadSubcommands();

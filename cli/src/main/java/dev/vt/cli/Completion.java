@@ -126,7 +126,7 @@ final class Completion {
             return all;
         }
         if (positionals.isEmpty()) {
-            all.addAll(command.getSubcommands().keySet());
+            all.addAll(CommandTree.visibleNames(command));
         }
         all.addAll(arguments());
         return all;

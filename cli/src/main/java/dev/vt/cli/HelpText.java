@@ -131,8 +131,10 @@ final class HelpText {
                     .append(String.join(", ", spec.aliases()))
                     .append('\n');
         }
-        List<CommandLine> subcommands =
-                spec.subcommands().values().stream().distinct().toList();
+        List<CommandLine> subcommands = spec.subcommands().values().stream()
+                .distinct()
+                .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+                .toList();
         help.table(
                 "Commands",
                 subcommands.stream()

@@ -45,6 +45,7 @@ final class VmGoldens extends GoldenCases {
                 backup(good, "succeeded"),
                 "vm=" + VM,
                 "operation=" + OPERATION));
+        text("vms-backups-all", "vms backups", one);
         both("vms-backups", "vms backups db", one);
         text(
                 "vms-backup",
@@ -57,6 +58,10 @@ final class VmGoldens extends GoldenCases {
                         "vm=" + VM,
                         "vm_backup=" + good)));
         text("vms-restore", "vms restore db --yes", restores);
+        text(
+                "vms-backups-restore-by-id",
+                "vms backups restore " + good + " --yes",
+                restores.andThen(api -> api.on("GET /v1/vm-backups/" + good, backup(good, "succeeded"))));
         text("vms-restore-unconfirmed", "vms restore db", restores);
         text("vms-restore-as", "vms restore db --as db-copy --start", restores);
         text(

@@ -51,9 +51,7 @@ class VocabularyTest {
     void noCommandJoinsACommonVerbAndANoun() {
         assertNone(
                 "use NOUNS VERB",
-                Commands.all()
-                        .filter(command -> command.name().matches("(create|delete|list|describe)-.*")
-                                && !command.name().equals("delete-backup")));
+                Commands.all().filter(command -> command.name().matches("(create|delete|list|describe)-.*")));
     }
 
     @Test

@@ -266,6 +266,21 @@ final class VolumeGoldens extends GoldenCases {
                 one.andThen(api -> api.on(
                         "DELETE " + O + "/snapshots/" + SNAPSHOT,
                         mutation("snapshots.delete", "applied", "null", NONE, "snapshot=" + SNAPSHOT))));
+        text("volumes-backups-list", "volumes backups list shop-prod-data", one);
+        text(
+                "volumes-backups-create",
+                "volumes backups create shop-prod-data",
+                one.andThen(api -> changed(
+                        api, "POST " + volume + "/backups", "backups.create", Fixtures.backup(), "backup=" + BACKUP)));
+        text(
+                "volumes-backups-restore",
+                "volumes backups restore shop-prod-data --as restored",
+                one.andThen(api -> changed(
+                        api, "POST " + O + "/restores", "restores.create", Fixtures.restore(), "restore=" + RESTORE)));
+        text(
+                "volumes-backups-restore-none",
+                "volumes backups restore shop-prod-data",
+                one.andThen(api -> api.on("GET " + volume + "/backups", page())));
         both("backups-list", "backups list --volume shop-prod-data", one);
         text("backups-describe", "backups describe " + BACKUP + " --events 0", one);
         both(

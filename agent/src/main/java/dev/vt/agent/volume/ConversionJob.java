@@ -54,7 +54,7 @@ final class ConversionJob implements JobThread.Body {
             }
             if (!Ext4Superblock.hasUuid(device, volume.fsUuid())) {
                 return failed(
-                        "the device does not hold this volume's file system; restore a backup: vt backups list --volume "
+                        "the device does not hold this volume's file system; restore a backup: vt volumes backups list "
                                 + volume.volumeId());
             }
             boolean clean = !Ext4Superblock.needsRecovery(device) && tools.isClean(device);
@@ -134,7 +134,7 @@ final class ConversionJob implements JobThread.Body {
 
     private JobResult damaged() {
         return failed("the file system is damaged; repair a copy of " + volume.volumeId()
-                + ".raw with e2fsck, or restore a backup: vt backups list --volume " + volume.volumeId());
+                + ".raw with e2fsck, or restore a backup: vt volumes backups list " + volume.volumeId());
     }
 
     private static JobResult failed(String message) {

@@ -16,6 +16,7 @@ public final class CommandDefinition {
     private final List<Example> examples = new ArrayList<>();
     private final List<Consumer<CommandSet>> subcommands = new ArrayList<>();
     private @Nullable String summary;
+    private boolean hidden;
 
     /** @param factory null for a command that only holds subcommands */
     CommandDefinition(String name, @Nullable Supplier<ShellCommand> factory) {
@@ -26,6 +27,16 @@ public final class CommandDefinition {
     public CommandDefinition alias(String alias) {
         aliases.add(alias);
         return this;
+    }
+
+    /** Omits a released command from help and completion. Use it where the successor has other arguments or output. */
+    public CommandDefinition hidden() {
+        hidden = true;
+        return this;
+    }
+
+    public boolean isHidden() {
+        return hidden;
     }
 
     /** Sets the help summary, overriding the command's own. */

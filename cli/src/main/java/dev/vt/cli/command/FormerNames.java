@@ -27,10 +27,11 @@ public final class FormerNames {
             }
             Optional<CommandDefinition> command = siblings.find(words.get(i));
             if (command.isEmpty()) {
-                break;
+                return words;
             }
             siblings = command.get().loadSubcommands();
         }
+        siblings.fallback().ifPresent(words::add);
         return words;
     }
 

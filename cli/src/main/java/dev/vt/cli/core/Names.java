@@ -30,6 +30,7 @@ public final class Names {
             case "endpoint" -> "routes endpoints";
             case "network-policy" -> "envs network-policies";
             case "token", "pool" -> "nodes " + plural(type);
+            case "backup", "restore" -> "volumes " + plural(type);
             case "orphan", "ipam" -> "cluster " + plural(type);
             case "disk", "network", "template", "operation" -> "vms " + plural(type);
             case "snapshot", "move" -> "volumes " + plural(type);

@@ -9,7 +9,7 @@ public final class SiteBackupCli implements CommandProvider {
     @Override
     public void register(CommandRegistry commands) {
         commands.extend("sites", sites -> {
-            sites.addParent("backups", "Back up and restore environments", SiteBackupCli::addBackupCommands);
+            sites.addParent("backups", "Back up, test and restore environments", SiteBackupCli::addBackupCommands);
             sites.add("import", ImportCommand::new)
                     .example("Import an archive that contains an SQL dump", "vt sites import shop site.zip --wait")
                     .example(
@@ -34,11 +34,8 @@ public final class SiteBackupCli implements CommandProvider {
                 .example(
                         "Restore the newest full backup of production to staging",
                         "vt sites backups restore shop --to shop/staging --wait");
-        backups.add("schedule", ScheduleCommand::new)
-                .example("Show the schedule", "vt sites backups schedule shop")
-                .example(
-                        "Back up every hour, and retain a week",
-                        "vt sites backups schedule shop --frequency hourly --retention-days 7");
+        SitePolicyCommand.SUBJECTS.addCommands(backups, "shop", SitePolicyCommand::new);
+        backups.add("schedule", ScheduleCommand::new).hidden();
         backups.add("cleanup", BackupCommands.Cleanup::new);
     }
 }

@@ -1,5 +1,6 @@
 package dev.vt.cli.vm;
 
+import dev.vt.cli.backup.Subjects;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.Target;
 import dev.vt.cli.core.VtCommand;
@@ -28,7 +29,34 @@ import picocli.CommandLine.Parameters;
 final class VmBackupCommands {
     private static final String PATH = "/v1/vm-backups";
 
+    static final Subjects SUBJECTS = new Subjects(
+            "vms",
+            "vbk_",
+            (session, name) -> VmCommand.path(DescribeCommand.find(session, VmCli.VM, name)),
+            (session, id) -> "/v1/vms/" + origin(session, id).vmId());
+
+    private record Origin(String vmId, String vmName) {}
+
+    private record Named(String id, String name) {}
+
     private VmBackupCommands() {}
+
+    private static Origin origin(Session session, String backupId) {
+        return session.api()
+                .get(PATH + "/" + backupId, "reading backup " + backupId)
+                .as(Origin.class);
+    }
+
+    /** Returns the current name of a backup's VM; for a deleted VM, the name that the backup recorded. */
+    private static String vmName(Session session, String backupId) {
+        Origin origin = origin(session, backupId);
+        return session.api().list("/v1/vms", "finding VM " + origin.vmName()).stream()
+                .map(vm -> vm.as(Named.class))
+                .filter(vm -> vm.id().equals(origin.vmId()))
+                .map(Named::name)
+                .findFirst()
+                .orElse(origin.vmName());
+    }
 
     /** Returns "" for a name that no VM has. */
     private static String vmId(Session session, String vm) {
@@ -59,7 +87,7 @@ final class VmBackupCommands {
     private static Doc backup(Session session, String vm, String backupId) {
         if (!Target.isId(backupId)) {
             throw new CliException(CliError.usage(
-                    "invalid_argument", "'" + backupId + "' is not the ID of a backup", "vt vms backups " + vm));
+                    "invalid_argument", "'" + backupId + "' is not the ID of a backup", "vt vms backups list " + vm));
         }
         Doc backup = session.api().get(PATH + "/" + backupId, "reading backup " + backupId);
         if (!backup.str("vm_name").equals(vm)
@@ -68,12 +96,12 @@ final class VmBackupCommands {
             throw new CliException(CliError.usage(
                     "invalid_argument",
                     "backup " + backupId + " belongs to VM " + backup.str("vm_name") + ", not to " + vm,
-                    "vt vms backups " + vm));
+                    "vt vms backups list " + vm));
         }
         return backup;
     }
 
-    @Command(name = "backup", description = "Back up all disks of a VM to the backup store")
+    @Command(name = "create", description = "Back up all disks of a VM to the backup store")
     @SuppressWarnings("NullAway.Init")
     static final class Create extends VmCommand {
         @Mixin
@@ -89,12 +117,12 @@ final class VmBackupCommands {
                     session,
                     "started backup " + backup + " of VM " + name,
                     response,
-                    new Receipt.Next("list", "vt vms backups " + name));
+                    new Receipt.Next("list", "vt vms backups list " + name));
             return new StatusWait("backup " + backup, PATH + "/" + backup, "succeeded").finish(session, wait, receipt);
         }
     }
 
-    @Command(name = "backups", description = "List the backups of a VM, or of all VMs, including deleted ones")
+    @Command(name = "list", description = "List the backups of a VM, or of all VMs, including deleted ones")
     static final class ListBackups extends VtCommand {
         @Parameters(arity = "0..1", paramLabel = "VM", description = "VM name or ID")
         private @Nullable String id;
@@ -125,7 +153,7 @@ final class VmBackupCommands {
         }
     }
 
-    @Command(name = "delete-backup", description = "Delete a backup of a VM, or cancel a running one")
+    @Command(name = "delete", description = "Delete a backup of a VM, or cancel a running one")
     @SuppressWarnings("NullAway.Init")
     static final class Delete extends VmCommand {
         @Parameters(index = "1", paramLabel = "BACKUP", description = "Backup ID")
@@ -141,10 +169,10 @@ final class VmBackupCommands {
     @Command(name = "restore", description = "Restore a VM from a backup, in place or as a new VM")
     @SuppressWarnings("NullAway.Init")
     static final class Restore extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "Name or ID of the VM that was backed up")
+        @Parameters(paramLabel = "VM|BACKUP", description = "A VM for its newest backup, or a backup ID")
         private String id;
 
-        @Option(names = "--backup", paramLabel = "ID", description = "Backup ID (default: the latest)")
+        @Option(names = "--backup", paramLabel = "ID", description = "Backup ID (default: the latest)", hidden = true)
         private @Nullable String backupId;
 
         @Option(
@@ -167,6 +195,10 @@ final class VmBackupCommands {
 
         @Override
         protected int run(Session session) {
+            if (backupId == null && SUBJECTS.isBackupId(id)) {
+                backupId = id;
+                id = vmName(session, id);
+            }
             Doc backup = backupId == null ? latest(session) : backup(session, id, backupId);
             String from = "backup " + backup.str("id") + " (data from " + Text.time(backup.str("data_time")) + ")";
             Map<String, Object> body = new LinkedHashMap<>(Map.of("start", start));
@@ -198,7 +230,7 @@ final class VmBackupCommands {
                         "invalid_argument",
                         "backup " + backup.str("id") + " belongs to an earlier VM named " + id
                                 + ", which was deleted or renamed",
-                        "restore it as a new VM: vt vms restore " + id + " --backup " + backup.str("id") + " --as "
+                        "restore it as a new VM: vt vms backups restore " + backup.str("id") + " --as "
                                 + (named.isEmpty() ? id : id + "-restored")));
             }
         }
@@ -208,7 +240,9 @@ final class VmBackupCommands {
                     .filter(backup -> backup.str("status").equals("succeeded"))
                     .reduce((older, newer) -> newer)
                     .orElseThrow(() -> new CliException(CliError.usage(
-                            "invalid_argument", "VM " + id + " has no successful backup", "vt vms backups " + id)));
+                            "invalid_argument",
+                            "VM " + id + " has no successful backup",
+                            "vt vms backups list " + id)));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.vt.cli.vm;
 
+import dev.vt.cli.backup.PolicyCommand;
 import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
@@ -94,12 +95,10 @@ public final class VmCli implements ResourceProvider {
         vms.renamed("snapshot", "snapshots create");
         vms.renamed("delete-snapshot", "snapshots delete");
         vms.renamed("revert", "snapshots revert");
-        vms.add("backup", VmBackupCommands.Create::new).example("Back up a VM now", "vt vms backup db --wait");
-        vms.add("backups", VmBackupCommands.ListBackups::new);
-        vms.add("delete-backup", VmBackupCommands.Delete::new);
-        vms.add("restore", VmBackupCommands.Restore::new)
-                .example("Restore the latest backup on another node", "vt vms restore db --node node-2 --start --wait")
-                .example("Restore it as a new VM", "vt vms restore db --as db-copy");
+        vms.addParent("backups", "Back up, test and restore VMs", VmCli::addBackupsCommands);
+        vms.renamed("backup", "backups create");
+        vms.renamed("delete-backup", "backups delete");
+        vms.renamed("restore", "backups restore");
         vms.add("clone", VmDiskCommands.Clone::new).example("Start a copy of a VM", "vt vms clone db db-test --start");
         vms.add("migrate", VmDiskCommands.Migrate::new)
                 .example("Move a VM to another node", "vt vms migrate db --to node-2");
@@ -131,5 +130,19 @@ public final class VmCli implements ResourceProvider {
         operations.add("list", () -> new ListCommand.ByStatus(OPERATION));
         operations.add("describe", () -> new DescribeCommand(OPERATION));
         operations.add("cancel", VmDiskCommands.Cancel::new);
+    }
+
+    private static void addBackupsCommands(CommandSet backups) {
+        backups.add("create", VmBackupCommands.Create::new)
+                .example("Back up a VM now", "vt vms backups create db --wait");
+        backups.add("list", VmBackupCommands.ListBackups::new);
+        backups.add("restore", VmBackupCommands.Restore::new)
+                .example(
+                        "Restore the newest backup on another node",
+                        "vt vms backups restore db --node node-2 --start --wait")
+                .example("Restore it as a new VM", "vt vms backups restore db --as db-copy");
+        VmBackupCommands.SUBJECTS.addCommands(backups, "db", () -> new PolicyCommand(VmBackupCommands.SUBJECTS));
+        backups.add("delete", VmBackupCommands.Delete::new);
+        backups.fallBackTo("list");
     }
 }

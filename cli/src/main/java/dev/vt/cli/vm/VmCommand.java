@@ -31,6 +31,6 @@ abstract class VmCommand extends VtCommand {
                 session,
                 "deleted " + kind + " " + itemId,
                 response,
-                new Receipt.Next("list", "vt vms " + kind + "s " + vmName));
+                new Receipt.Next("list", "vt vms " + kind + "s list " + vmName));
     }
 }

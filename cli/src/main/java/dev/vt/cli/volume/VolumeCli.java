@@ -1,5 +1,6 @@
 package dev.vt.cli.volume;
 
+import dev.vt.cli.backup.PolicyCommand;
 import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
@@ -91,15 +92,12 @@ public final class VolumeCli implements ResourceProvider {
                         "Manage volume snapshots, which stay on the volume's node",
                         VolumeCli::addSnapshotsCommands));
         commands.movedTo("volumes snapshots", "snapshots", "snapshot");
-        commands.in(HelpGroup.STORAGE)
-                .addParent(
-                        "backups",
-                        "Manage encrypted volume backups, which survive the loss of a node",
-                        VolumeCli::addBackupsCommands)
-                .alias("backup");
-        commands.in(HelpGroup.STORAGE)
-                .addParent("restores", "Restore backups to new volumes", VolumeCli::addRestoresCommands)
-                .alias("restore");
+        commands.extend("volumes", volumes -> {
+            volumes.addParent("backups", "Back up, test and restore volumes", VolumeCli::addBackupsCommands);
+            volumes.addParent("restores", "Show restores and drills of volumes", VolumeCli::addRestoresCommands);
+        });
+        commands.movedTo("volumes restores", "restores", "restore");
+        commands.extend("backups", VolumeCli::addReleasedBackupsCommands);
         commands.extend(
                 "volumes",
                 volumes -> volumes.addParent(
@@ -138,21 +136,27 @@ public final class VolumeCli implements ResourceProvider {
     }
 
     private static void addBackupsCommands(CommandSet backups) {
-        backups.add("list", () -> new VolumeJobListCommand(BACKUP))
-                .example("List the backups of a volume", "vt backups list --volume data");
+        backups.add("create", VolumeBackupCommands.Create::new)
+                .example("Back up a volume", "vt volumes backups create data --wait");
+        backups.add("list", VolumeBackupCommands.ListBackups::new);
         backups.add("describe", () -> new DescribeCommand(BACKUP));
-        backups.add("create", VolumeJobCommands.Backup::new)
-                .example("Back up a volume", "vt backups create --volume data");
-        backups.add("verify", VolumeJobCommands.Verify::new);
+        backups.add("restore", VolumeBackupCommands.Restore::new)
+                .example("Restore the newest backup", "vt volumes backups restore data --as data-restored --wait");
+        VolumeBackupCommands.SUBJECTS.addCommands(
+                backups, "data", () -> new PolicyCommand(VolumeBackupCommands.SUBJECTS));
+    }
+
+    private static void addReleasedBackupsCommands(CommandSet backups) {
+        backups.add("list", () -> new VolumeJobListCommand(BACKUP)).hidden();
+        backups.add("describe", () -> new DescribeCommand(BACKUP)).hidden();
+        backups.add("create", VolumeJobCommands.Backup::new).hidden();
+        backups.add("verify", VolumeJobCommands.Verify::new).hidden();
     }
 
     private static void addRestoresCommands(CommandSet restores) {
         restores.add("list", () -> new ListCommand.ByStatus(RESTORE));
         restores.add("describe", () -> new DescribeCommand(RESTORE));
-        restores.add("create", VolumeJobCommands.Restore::new)
-                .example(
-                        "Restore a backup",
-                        "vt restores create --backup bak_01k9ejze95es8r65rzyjka792g --name data-restored");
+        restores.add("create", VolumeJobCommands.Restore::new).hidden();
     }
 
     private static void addMovesCommands(CommandSet moves) {

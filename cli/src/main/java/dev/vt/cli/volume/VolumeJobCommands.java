@@ -34,7 +34,35 @@ final class VolumeJobCommands {
                         new Receipt(sentence, session.target().label(), response, session.idempotencyKey(), next));
     }
 
-    private static String ofVolume(Session session, String volume, String collection) {
+    static int backUp(Session session, WaitOptions wait, String volume) {
+        Doc response =
+                session.change("POST", ofVolume(session, volume, "backups"), Map.of(), "backing up volume " + volume);
+        return printStarted(session, wait, "backup", "started a backup of volume " + volume, response);
+    }
+
+    static int restore(Session session, WaitOptions wait, String backup, @Nullable String name, @Nullable String node) {
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("backup_id", backup);
+        if (name != null) {
+            body.put("new_volume_name", name);
+        }
+        if (node != null) {
+            body.put("target_node_id", VolumeCommands.node(session, node));
+        }
+        Doc response = session.change(
+                "POST", VolumeCli.RESTORE.collection().apply(session.target()), body, "restoring backup " + backup);
+        String old = response.str("resource.source_volume_id");
+        return printStarted(
+                session,
+                wait,
+                "restore",
+                "started restoring backup " + backup,
+                response,
+                new Receipt.Next(
+                        "replace", "vt volumes replace " + old + " " + response.str("resource.new_volume_id")));
+    }
+
+    static String ofVolume(Session session, String volume, String collection) {
         Doc found = DescribeCommand.find(session, VolumeCli.VOLUME, volume);
         return session.target().orgPath() + "/volumes/" + found.str("id") + "/" + collection;
     }
@@ -78,9 +106,7 @@ final class VolumeJobCommands {
 
         @Override
         protected int run(Session session) {
-            Doc response = session.change(
-                    "POST", ofVolume(session, volume, "backups"), Map.of(), "backing up volume " + volume);
-            return printStarted(session, wait, "backup", "started a backup of volume " + volume, response);
+            return backUp(session, wait, volume);
         }
     }
 
@@ -121,25 +147,7 @@ final class VolumeJobCommands {
 
         @Override
         protected int run(Session session) {
-            Map<String, Object> body = new LinkedHashMap<>();
-            body.put("backup_id", backup);
-            if (name != null) {
-                body.put("new_volume_name", name);
-            }
-            if (node != null) {
-                body.put("target_node_id", VolumeCommands.node(session, node));
-            }
-            Doc response = session.change(
-                    "POST", VolumeCli.RESTORE.collection().apply(session.target()), body, "restoring backup " + backup);
-            String old = response.str("resource.source_volume_id");
-            return printStarted(
-                    session,
-                    wait,
-                    "restore",
-                    "started restoring backup " + backup,
-                    response,
-                    new Receipt.Next(
-                            "replace", "vt volumes replace " + old + " " + response.str("resource.new_volume_id")));
+            return restore(session, wait, backup, name, node);
         }
     }
 }

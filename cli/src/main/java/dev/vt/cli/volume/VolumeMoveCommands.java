@@ -84,7 +84,7 @@ final class VolumeMoveCommands {
             String restore = volume.str("recovery.restore_seconds");
             String backup = volume.str("recovery.backup_seconds");
             return restore.isEmpty() || backup.isEmpty()
-                    ? "for as long as a backup and a restore take; measure it with: vt backups verify BACKUP"
+                    ? "for as long as a backup and a restore take; measure it with: vt volumes backups drill BACKUP"
                     : "for about " + (Long.parseLong(backup) + Long.parseLong(restore)) + " s (its last backup took "
                             + backup + " s, its last restore " + restore + " s)";
         }

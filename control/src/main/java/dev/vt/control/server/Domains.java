@@ -29,6 +29,8 @@ import dev.vt.control.server.browsercli.BrowserCliFeature;
 import dev.vt.control.server.overview.OverviewFeature;
 import dev.vt.control.sites.SitesDomain;
 import dev.vt.control.storage.StorageDomain;
+import dev.vt.control.storage.backuppolicy.BackupOverview;
+import dev.vt.control.storage.backuppolicy.BackupPolicyFeature;
 import dev.vt.control.storage.job.BackupStores;
 import dev.vt.control.storage.pool.Pools;
 import dev.vt.control.transport.TransportDomain;
@@ -71,6 +73,7 @@ final class Domains {
     final StorageDomain storage;
     final NetworkDomain network;
     final SitesDomain sites;
+    final BackupOverview backups;
     final GrpcServer grpc;
     final BrowserCliFeature browserCli;
     final ContinuousBackupFeature continuousBackup;
@@ -135,6 +138,7 @@ final class Domains {
         cluster.store.guard(storage.recoveryHold::check);
         this.network = new NetworkDomain(cluster, fleet, apps, compute);
         this.sites = new SitesDomain(cluster, iam, apps, compute, network, options.siteHosts(), options.dataDir());
+        this.backups = storage.backupOverview(sites.backupAdapter);
         this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());
         this.continuousBackup = continuousBackup(options);
         this.browserCli = new BrowserCliFeature(
@@ -192,6 +196,7 @@ final class Domains {
         all.addAll(network.features(options.dns(), options.plainHttp()));
         all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, compute, storage, network)));
         all.addAll(sites.features());
+        all.add(new BackupPolicyFeature(cluster.context.mutations(), backups));
         all.addAll(pausedDuringRecovery(List.of(compute.placement)));
         all.add(browserCli);
         all.add(new OverviewFeature(

@@ -16,6 +16,7 @@ import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.sites.backup.BackupScheduleFeature;
 import dev.vt.control.sites.backup.BackupSchedules;
 import dev.vt.control.sites.backup.Repositories;
+import dev.vt.control.sites.backup.SiteBackupAdapter;
 import dev.vt.control.sites.backup.SiteBackupFeature;
 import dev.vt.control.sites.backup.SiteBackups;
 import dev.vt.control.sites.deploy.SiteDeployFeature;
@@ -61,6 +62,8 @@ import java.util.stream.Collectors;
 
 /** Wires the sites domain. */
 public final class SitesDomain {
+    public final SiteBackupAdapter backupAdapter;
+
     private final ClusterDomain cluster;
     private final HostRunner runner;
     private final SiteVault vault;
@@ -112,10 +115,8 @@ public final class SitesDomain {
                 cluster.serverId,
                 dataDir.resolve(ServerFiles.SITE_BACKUPS));
         this.backups = new SiteBackups(
-                context.state(),
-                repositories,
-                new BackupSchedules(
-                        context.state(), settings, () -> config.get().backups()));
+                context.state(), repositories, new BackupSchedules(context.state(), settings, cluster.config));
+        this.backupAdapter = new SiteBackupAdapter(context.state(), backups, envs, jobs);
         lifecycle.listen(backups);
         this.queue = new JobFeature(new JobServices(
                 context, cluster.serverId, config, cluster.metrics, jobs, hosts, envs, requests, runner, shell));
@@ -133,7 +134,7 @@ public final class SitesDomain {
                 caller -> iam.users.find(caller.actor().id()).map(User::email)));
         features.add(new SiteEnvFeature(context, sites, envs, jobs, lifecycle));
         features.add(new UploadFeature(uploads));
-        features.add(new SiteBackupFeature(context, backups, envs, jobs, shell));
+        features.add(new SiteBackupFeature(context, backups, backupAdapter, envs, jobs, shell));
         features.add(new BackupScheduleFeature(context, envs, backups));
         features.add(new RestoreFeature(backups, uploads, envs, jobs, shell, lifecycle));
         features.add(new DomainFeature(context, hosts, envs, settings, jobs, lifecycle, requests, shell));

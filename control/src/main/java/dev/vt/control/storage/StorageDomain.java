@@ -18,11 +18,15 @@ import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.storage.backuppolicy.BackupAdapter;
+import dev.vt.control.storage.backuppolicy.BackupOverview;
+import dev.vt.control.storage.backuppolicy.StoredPolicies;
 import dev.vt.control.storage.disk.DiskFeature;
 import dev.vt.control.storage.disk.NodeDisks;
 import dev.vt.control.storage.job.BackupGauges;
 import dev.vt.control.storage.job.JobGauges;
 import dev.vt.control.storage.job.JobReports;
+import dev.vt.control.storage.job.VolumeBackupAdapter;
 import dev.vt.control.storage.job.VolumeJobFeature;
 import dev.vt.control.storage.job.VolumeJobs;
 import dev.vt.control.storage.move.VolumeMoveFeature;
@@ -31,6 +35,7 @@ import dev.vt.control.storage.orphan.Workloads;
 import dev.vt.control.storage.pool.PoolFeature;
 import dev.vt.control.storage.pool.PoolGauges;
 import dev.vt.control.storage.pool.Pools;
+import dev.vt.control.storage.vmbackup.VmBackupAdapter;
 import dev.vt.control.storage.vmbackup.VmBackupFeature;
 import dev.vt.control.storage.vmbackup.VmBackupGauges;
 import dev.vt.control.storage.vmbackup.VmBackupQueries;
@@ -63,6 +68,8 @@ public final class StorageDomain {
     private final Pools pools;
     private final NodeDisks disks;
     private final VmBackups vmBackups;
+    private final VolumeBackupAdapter volumeAdapter;
+    private final VmBackupAdapter vmAdapter;
 
     public StorageDomain(
             ClusterDomain cluster, FleetDomain fleet, AppsDomain apps, ComputeDomain compute, Pools pools) {
@@ -94,6 +101,9 @@ public final class StorageDomain {
                 jobs.stores(),
                 jobs.keys(),
                 () -> cluster.clusters.require().id());
+        this.volumeAdapter =
+                new VolumeBackupAdapter(context.state(), volumes, jobs, new StoredPolicies(context.state()));
+        this.vmAdapter = new VmBackupAdapter(context.state(), compute.vms, vmBackups, cluster::committedConfig);
         Recoveries recoveries = new Recoveries(context.state());
         this.recoveryHold = new RecoveryHold(recoveries);
         this.orphans = new OrphanFeature(
@@ -126,6 +136,14 @@ public final class StorageDomain {
                 Volumes::poolUsage);
     }
 
+    /** @param sites from the sites domain, which is built after this one */
+    public BackupOverview backupOverview(BackupAdapter sites) {
+        return new BackupOverview(
+                List.of(volumeAdapter, vmAdapter, sites),
+                () -> cluster.committedConfig().backup(),
+                context.clock());
+    }
+
     public List<Feature> features() {
         StateReader state = context.state();
         Mutations mutations = context.mutations();
@@ -146,9 +164,15 @@ public final class StorageDomain {
                 volume,
                 new PoolFeature(mutations, state, pools, fleet.nodes, fleet.heartbeats),
                 new DiskFeature(mutations, state, pools, compute.vms),
-                new VolumeJobFeature(mutations, system, state, volumes, jobs, compute.vms, clock),
+                new VolumeJobFeature(mutations, system, state, volumes, jobs, volumeAdapter, compute.vms, clock),
                 new VmBackupFeature(
-                        context, vmBackups, compute.vms, compute.vmRestores, cluster::committedConfig, cluster.metrics),
+                        context,
+                        vmBackups,
+                        vmAdapter,
+                        compute.vms,
+                        compute.vmRestores,
+                        cluster::committedConfig,
+                        cluster.metrics),
                 new VolumeMoveFeature(
                         mutations,
                         system,

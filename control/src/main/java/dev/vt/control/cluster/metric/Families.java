@@ -175,7 +175,8 @@ public final class Families {
     public static final Family VOLUME_ATTACH = timer(
             "vt_volume_attach", "Time that a node took to attach the volumes of a boot, or to refuse them", "result");
     public static final Family BACKUP_STALE_VOLUMES = gauge(
-            "vt_backup_stale_volumes", "Volumes with backups enabled whose last successful backup is older than 48 h");
+            "vt_backup_stale_volumes",
+            "Volumes with backups enabled whose last successful backup is older than 48 h, and than twice their own interval");
     public static final Family CONTROL_PLANE_BACKUP_LAG = gauge(
             "vt_control_plane_backup_lag_seconds",
             "Age of the oldest change of the control plane that is not in the backup store");

@@ -57,7 +57,7 @@ final class FailoverDecider {
 
     private static Verdict onHealthyNode(Facts vm) {
         if (!vm.hasBackup()) {
-            return waits(State.NO_BACKUP, "a failover needs a backup: vt vms backup " + vm.name() + " --wait");
+            return waits(State.NO_BACKUP, "a failover needs a backup: vt vms backups create " + vm.name() + " --wait");
         }
         if (!vm.lease().covers(vm.vmId()) || vm.lease().adopted().vms().get(vm.vmId()) != vm.fencing()) {
             return waits(
@@ -85,8 +85,8 @@ final class FailoverDecider {
         if (!vm.lease().covers(vm.vmId())) {
             return waits(
                     State.UNPROTECTED,
-                    cause + "it is not known to hold a lease on the VM; " + fenceByHand + ", then vt vms restore "
-                            + vm.name());
+                    cause + "it is not known to hold a lease on the VM; " + fenceByHand
+                            + ", then vt vms backups restore " + vm.name());
         }
         if (!vm.lease().permitsRestart(vm.vmId(), vm.fencing())) {
             boolean powersOff = vm.fencing() == Fencing.DEVICE

@@ -74,7 +74,7 @@ public final class HaStatuses implements VmHaLookup {
                 .filter(disk -> !disk.wasAttachedAt(point.dataTime()))
                 .forEach(disk -> warnings.add("disk " + disk.name()
                         + " was attached after the latest backup, so a failover detaches it and leaves it behind"
-                        + (canBackUp ? " (to include it: vt vms backup " + vm.name() + " --wait)" : ""))));
+                        + (canBackUp ? " (to include it: vt vms backups create " + vm.name() + " --wait)" : ""))));
         return warnings;
     }
 

@@ -81,7 +81,7 @@ record VmOverview(StateReader state, Vms vms, VmOperations operations, Clock clo
     }
 
     private static Optional<ActiveProblem> backups(Vm vm, VmProtection protection) {
-        String fix = "vt vms backup " + vm.name();
+        String fix = "vt vms backups create " + vm.name();
         VmBackupLookup.Failure failure = protection.lastFailure();
         if (failure != null) {
             return Optional.of(ActiveProblem.error(

@@ -49,7 +49,7 @@ public record VmProtection(
         String detail = "VM " + name
                 + (latest == null ? " has no backup yet" : " has no backup newer than " + latest.dataTime())
                 + (lastFailure == null ? "" : "; the last attempt failed with " + lastFailure.reasonCode())
-                + "; see vt vms backups " + name;
+                + "; see vt vms backups list " + name;
         return Optional.of(new ClusterCondition("vm_backup_overdue", detail, vmId));
     }
 }

@@ -112,14 +112,36 @@ public final class VmRestores {
      */
     public String asNew(
             Draft draft, String id, String name, Vm source, RestorePoint from, @Nullable String nodeId, boolean start) {
+        // The policy of a deleted VM may have been deleted too.
+        VmPlacementSettings placement = source.row().deleted()
+                ? VmPlacementSettings.NONE
+                : source.placement().lasting();
+        return create(
+                draft,
+                id,
+                source.definition().copied(name, source.id(), false),
+                placement,
+                source,
+                from,
+                nodeId,
+                start);
+    }
+
+    static String create(
+            Draft draft,
+            String id,
+            VmDefinition definition,
+            VmPlacementSettings placement,
+            Vm source,
+            RestorePoint from,
+            @Nullable String nodeId,
+            boolean start) {
+        String name = definition.name();
         String operationId = draft.newId("op");
         draft.expect(Vm.key(id), 0);
         VmChanges.claimName(draft, id, name, false);
-        VmDefinition definition = source.definition().copied(name, source.id(), false);
         VmState created = Vm.decide(draft, id, new VmState.Absent(), new VmCommand.Create(definition));
-        VmPlacementSettings placement = source.placement().lasting();
-        // The policy of a deleted VM may have been deleted too.
-        if (!source.row().deleted() && !placement.equals(VmPlacementSettings.NONE)) {
+        if (!placement.equals(VmPlacementSettings.NONE)) {
             draft.append(Vm.encode(id, new VmEvent.PlacementSet(placement)));
         }
         // The disks follow the VM when it is placed.

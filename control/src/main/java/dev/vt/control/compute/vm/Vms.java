@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.compute.vmdisk.Disks;
+import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
@@ -166,6 +167,39 @@ public final class Vms {
     public static Problem noBackupStore() {
         return Problem.of(ErrorCode.NOT_SUPPORTED, "the cluster has no backup store")
                 .withHint("vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'");
+    }
+
+    /** Returns the VMs that are not deleted, sorted by id. */
+    public static List<Vm> existing(Handle handle) {
+        return handle.createQuery("SELECT * FROM vms WHERE deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> Vm.of(row))
+                .filter(vm -> !vm.definition().isTemplate())
+                .list();
+    }
+
+    /**
+     * Adds a change of a VM's backup schedule to the draft.
+     *
+     * @param everySeconds 0 for no schedule; null for the default, which only a highly available VM has
+     * @param keepLast null for the default
+     */
+    public void rescheduleBackups(Draft draft, Vm vm, @Nullable Integer everySeconds, @Nullable Integer keepLast) {
+        boolean ha = vm.haFencing() != null;
+        int every = Objects.requireNonNullElse(everySeconds, ha ? HaRequest.DEFAULT_BACKUPS.everySeconds() : 0);
+        new Checks()
+                .that(
+                        every == 0 || every >= BackupSchedule.MIN_SECONDS,
+                        "/every_seconds",
+                        "must be at least 1 minute, or 0 for no scheduled backups")
+                .that(
+                        every != 0 || !ha,
+                        "/every_seconds",
+                        "cannot be 0: a highly available VM restarts from its backups; first run vt vms update "
+                                + vm.name() + " --ha off")
+                .done();
+        draft.expect(vm.key(), vm.row().resourceVersion());
+        int keep = Objects.requireNonNullElse(keepLast, BackupSchedule.DEFAULT_KEEP);
+        scheduleBackups(draft, vm.id(), vm.backupSchedule(), every == 0 ? null : new BackupSchedule(every, keep));
     }
 
     /** Returns the VMs that have a backup schedule, sorted by id. */

@@ -5,6 +5,7 @@ import dev.vt.control.framework.resource.StateReader;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the view of backups. Thread-safe. */
 final class BackupQueries extends ResourceQueries<SiteBackup> {
@@ -28,18 +29,23 @@ final class BackupQueries extends ResourceQueries<SiteBackup> {
                 .findFirst();
     }
 
-    Optional<SiteBackup> newestScheduled(String envId) {
-        return select("id = (SELECT max(id) FROM site_backups WHERE site_env_id = ? AND reason = 'scheduled')", envId)
-                .stream()
-                .findFirst();
+    /** Returns the last few backups of an environment, its last few scheduled ones and its last completed one, newest first. */
+    List<SiteBackup> recent(String envId) {
+        return select("""
+                        id IN ((SELECT id FROM site_backups WHERE site_env_id = ? AND deleted_at IS NULL ORDER BY id DESC LIMIT 5)
+                          UNION (SELECT id FROM site_backups WHERE site_env_id = ? AND reason = 'scheduled' ORDER BY id DESC LIMIT 10)
+                          UNION (SELECT max(id) FROM site_backups WHERE site_env_id = ? AND status = 'completed'))""", envId, envId, envId).reversed();
     }
 
     List<SiteBackup> unfinished() {
         return select("status IN ('pending', 'running')");
     }
 
-    List<SiteBackup> pastRetention(Instant now) {
-        return select("retain_until <= ? AND deleted_at IS NULL", now);
+    /** Returns the backups that have ended and are not deleted, of each environment that may have an expired one. */
+    List<SiteBackup> ofEnvsToClean(Instant now, Set<String> envsWithCount) {
+        return select("""
+                deleted_at IS NULL AND retain_until IS NOT NULL AND (site_env_id = ANY(string_to_array(?, ',')) OR site_env_id IN (
+                  SELECT site_env_id FROM site_backups WHERE deleted_at IS NULL AND (retain_until <= ? OR status = 'expired')))""", String.join(",", envsWithCount), now);
     }
 
     List<SiteBackup> ofSite(String siteId) {

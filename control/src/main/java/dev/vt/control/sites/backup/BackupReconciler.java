@@ -9,7 +9,8 @@ import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.env.SiteEnvs;
 import dev.vt.control.sites.job.Job;
 import dev.vt.control.sites.job.Jobs;
-import dev.vt.control.sites.site.SiteState;
+import dev.vt.control.storage.backuppolicy.BackupSubject;
+import dev.vt.control.storage.backuppolicy.DrillScheduler;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,13 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Fails the backups whose jobs ended without them, and queues scheduled backups and cleanups. Runs on its reconciler thread only. */
+/** Fails the backups whose jobs ended without them, and queues scheduled backups, drills and cleanups. Runs on its reconciler thread only. */
 final class BackupReconciler implements Reconciler {
     private static final Duration FAILED_RETENTION = Duration.ofDays(7);
     private static final Duration CLEANUP_INTERVAL = Duration.ofHours(6);
 
     private final ServerContext context;
     private final SiteBackups backups;
+    private final SiteBackupAdapter adapter;
     private final SiteEnvs envs;
     private final Jobs jobs;
     private final BackupJob create;
@@ -35,12 +37,14 @@ final class BackupReconciler implements Reconciler {
     BackupReconciler(
             ServerContext context,
             SiteBackups backups,
+            SiteBackupAdapter adapter,
             SiteEnvs envs,
             Jobs jobs,
             BackupJob create,
             CleanupJob cleanup) {
         this.context = context;
         this.backups = backups;
+        this.adapter = adapter;
         this.envs = envs;
         this.jobs = jobs;
         this.create = create;
@@ -67,8 +71,11 @@ final class BackupReconciler implements Reconciler {
         Instant now = context.clock().instant();
         List<Outcome> outcomes = new ArrayList<>();
         backups.queries.unfinished().forEach(backup -> failIfOrphaned(backup).ifPresent(outcomes::add));
-        List<SiteEnv> all = envs.all();
-        all.forEach(env -> queueIfDue(env, now).ifPresent(outcomes::add));
+        List<BackupSubject> all = adapter.all();
+        all.stream()
+                .filter(subject -> subject.dueAt() != null && !subject.dueAt().isAfter(now))
+                .forEach(subject -> outcomes.add(queue(envs.get(subject.id()))));
+        outcomes.addAll(DrillScheduler.startDue(adapter, all, context.system(), now));
         recentCleanups
                 .values()
                 .removeIf(queuedAt -> queuedAt.plus(CLEANUP_INTERVAL).isBefore(now));
@@ -98,22 +105,8 @@ final class BackupReconciler implements Reconciler {
         }));
     }
 
-    private Optional<Outcome> queueIfDue(SiteEnv env, Instant now) {
-        BackupSchedule schedule = backups.schedules.of(env);
-        if (!env.installed()
-                || env.state() == SiteState.DELETING
-                || schedule.frequency() == BackupSchedule.Frequency.OFF) {
-            return Optional.empty();
-        }
-        Optional<SiteBackup> previous = backups.queries.newestScheduled(env.id());
-        BackupStatus status = previous.map(SiteBackup::status).orElse(BackupStatus.COMPLETED);
-        Instant since = previous.map(SiteBackup::row).orElse(env.row()).createdAt();
-        if (status == BackupStatus.PENDING
-                || status == BackupStatus.RUNNING
-                || !schedule.isDue(now, since, status == BackupStatus.FAILED)) {
-            return Optional.empty();
-        }
-        return Optional.of(context.system()
-                .asSystem(name(), draft -> create.enqueue(draft, env, schedule.scope(), BackupReason.SCHEDULED)));
+    private Outcome queue(SiteEnv env) {
+        BackupScope scope = backups.schedules.of(env).scope();
+        return context.system().asSystem(name(), draft -> create.enqueue(draft, env, scope, BackupReason.SCHEDULED));
     }
 }

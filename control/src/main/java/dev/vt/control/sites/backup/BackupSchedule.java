@@ -1,16 +1,16 @@
 package dev.vt.control.sites.backup;
 
+import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.sites.env.EnvKind;
-import java.time.DayOfWeek;
+import dev.vt.control.storage.backuppolicy.PolicySettings;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.temporal.ChronoUnit;
-import java.time.temporal.TemporalAdjusters;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** When an environment is backed up, and how long its backups are retained. */
@@ -25,14 +25,21 @@ record BackupSchedule(
         @Doc("Applies to later backups. The default is the org's setting.") @Range(min = 1, max = 3650) @Nullable
         Integer retentionDays) {
     enum Frequency {
-        OFF,
-        HOURLY,
-        DAILY,
-        WEEKLY
-    }
+        OFF(Duration.ZERO),
+        HOURLY(Duration.ofHours(1)),
+        DAILY(Duration.ofDays(1)),
+        WEEKLY(Duration.ofDays(7));
 
-    /** The time between a scheduled backup that failed and the next try. */
-    static final Duration RETRY_INTERVAL = Duration.ofHours(3);
+        final int seconds;
+
+        Frequency(Duration every) {
+            this.seconds = (int) every.toSeconds();
+        }
+
+        static Optional<Frequency> of(int seconds) {
+            return Stream.of(values()).filter(each -> each.seconds == seconds).findFirst();
+        }
+    }
 
     /** The hours are spread, so that the sites of a host are not all backed up together. */
     static BackupSchedule defaultFor(String envId, EnvKind kind) {
@@ -43,38 +50,38 @@ record BackupSchedule(
                 null);
     }
 
+    /** Returns this schedule as the settings of a backup policy, with the other settings added. */
+    PolicySettings with(PolicySettings other) {
+        return new PolicySettings(
+                frequency.seconds,
+                hourUtc,
+                other.keepLast(),
+                retentionDays,
+                other.retrySeconds(),
+                other.drillEveryDays(),
+                JsonColumns.text(scope));
+    }
+
     /**
-     * Whether to queue a backup. After downtime, only one is queued for all the times that were missed.
+     * Returns this schedule with the settings that are not null, and with their retention.
      *
-     * @param previous when the previous scheduled backup was queued, or else when the environment was created
+     * @throws ProblemException if the interval is not a frequency
      */
-    boolean isDue(Instant now, Instant previous, boolean previousFailed) {
-        return latest(now)
-                .filter(time -> time.isAfter(previous)
-                        || (previousFailed && !previous.plus(RETRY_INTERVAL).isAfter(now)))
-                .isPresent();
-    }
-
-    Optional<Instant> next(Instant now) {
-        return latest(now).map(time -> time.plus(period()));
-    }
-
-    private Optional<Instant> latest(Instant now) {
-        ZonedDateTime hour = now.atZone(ZoneOffset.UTC).truncatedTo(ChronoUnit.HOURS);
-        Optional<ZonedDateTime> candidate = switch (frequency) {
-            case OFF -> Optional.empty();
-            case HOURLY -> Optional.of(hour);
-            case DAILY -> Optional.of(hour.withHour(hourUtc));
-            case WEEKLY -> Optional.of(hour.withHour(hourUtc).with(TemporalAdjusters.previousOrSame(DayOfWeek.SUNDAY)));
-        };
-        return candidate.map(ZonedDateTime::toInstant).map(time -> time.isAfter(now) ? time.minus(period()) : time);
-    }
-
-    private Duration period() {
-        return switch (frequency) {
-            case OFF, HOURLY -> Duration.ofHours(1);
-            case DAILY -> Duration.ofDays(1);
-            case WEEKLY -> Duration.ofDays(7);
-        };
+    BackupSchedule changedBy(PolicySettings settings) {
+        Optional<Frequency> wanted =
+                Frequency.of(Objects.requireNonNullElse(settings.everySeconds(), frequency.seconds));
+        new Checks()
+                .that(
+                        wanted.isPresent(),
+                        "/every_seconds",
+                        "must be 1 hour, 1 day or 7 days for a site, or 0 for no scheduled backups")
+                .done();
+        return new BackupSchedule(
+                wanted.orElseThrow(),
+                Objects.requireNonNullElse(settings.hourUtc(), hourUtc),
+                settings.scope() == null
+                        ? scope
+                        : BackupScope.valueOf(settings.scope().toUpperCase(Locale.ROOT)),
+                settings.keepDays());
     }
 }

@@ -16,8 +16,12 @@ import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.env.SiteEnvs;
+import dev.vt.control.storage.backuppolicy.BackupKind;
+import dev.vt.control.storage.backuppolicy.BackupPlanner;
+import dev.vt.control.storage.backuppolicy.BackupPolicy;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -92,10 +96,17 @@ public final class BackupScheduleFeature extends ResourceFeature<StoredSchedule,
 
     private ObjectNode json(SiteEnv env) {
         BackupSchedule schedule = backups.schedules.of(env);
+        BackupPolicy policy = backups.schedules.policy(env);
         return RecordJson.write(new SiteBackupSchedule(
                 schedule,
-                backups.schedules.retention(env).toDays(),
-                schedule.next(context.clock().instant()).orElse(null),
+                Objects.requireNonNull(policy.keepDays()),
+                policy.hasSchedule()
+                        ? BackupPlanner.nextAfter(
+                                BackupKind.SITE,
+                                env.id(),
+                                policy,
+                                context.clock().instant())
+                        : null,
                 Repositories.isLocal(backups.repositories.storeForNewBackups())));
     }
 }

@@ -1,25 +1,35 @@
 package dev.vt.control.sites.backup;
 
+import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.settings.OrgSettings;
+import dev.vt.control.storage.backuppolicy.BackupPolicy;
+import dev.vt.control.storage.backuppolicy.PolicySettings;
+import dev.vt.control.storage.backuppolicy.StoredPolicies;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Precondition;
-import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Reads and changes the backup schedules of environments. Thread-safe. */
+/** Reads and changes the backup schedules and policies of environments. Thread-safe. */
 public final class BackupSchedules extends ResourceQueries<StoredSchedule> {
-    private final OrgSettings settings;
-    private final Supplier<Duration> clusterRetention;
+    /** A failed backup has usually loaded the host and the network for a long time. */
+    private static final int RETRY_SECONDS = 3 * 3600;
 
-    public BackupSchedules(StateReader state, OrgSettings settings, Supplier<Duration> clusterRetention) {
+    final StoredPolicies policies;
+
+    private final OrgSettings settings;
+    private final Supplier<ClusterConfig> config;
+
+    public BackupSchedules(StateReader state, OrgSettings settings, Supplier<ClusterConfig> config) {
         super(state, StoredSchedule.TYPE);
+        this.policies = new StoredPolicies(state);
         this.settings = settings;
-        this.clusterRetention = clusterRetention;
+        this.config = config;
     }
 
     BackupSchedule of(SiteEnv env) {
@@ -28,12 +38,36 @@ public final class BackupSchedules extends ResourceQueries<StoredSchedule> {
                 .orElseGet(() -> BackupSchedule.defaultFor(env.id(), env.kind()));
     }
 
-    /** The environment's setting comes first, then the org's, then the cluster's. */
-    Duration retention(SiteEnv env) {
-        return Optional.ofNullable(of(env).retentionDays())
-                .or(() -> Optional.ofNullable(settings.of(env.orgId()).backupRetentionDays()))
-                .map(Duration::ofDays)
-                .orElseGet(clusterRetention);
+    PolicySettings settings(SiteEnv env) {
+        return of(env).with(policies.of(env.id()));
+    }
+
+    BackupPolicy policy(SiteEnv env) {
+        return defaults(env).with(settings(env));
+    }
+
+    /** The org's retention takes precedence over the cluster's. */
+    BackupPolicy defaults(SiteEnv env) {
+        ClusterConfig cluster = config.get();
+        int days = Objects.requireNonNullElse(settings.of(env.orgId()).backupRetentionDays(), (int)
+                cluster.sites().backups().toDays());
+        return BackupPolicy.defaults(cluster.backup())
+                .with(new PolicySettings(null, null, null, days, RETRY_SECONDS, null, null));
+    }
+
+    /** Stores the settings in the environment's schedule, and those that it lacks as a policy. */
+    void configure(Draft draft, SiteEnv env, PolicySettings wanted) {
+        BackupSchedule schedule =
+                BackupSchedule.defaultFor(env.id(), env.kind()).changedBy(wanted);
+        if (!schedule.equals(of(env))) {
+            set(draft, env, schedule);
+        }
+        policies.set(
+                draft,
+                env.id(),
+                env.owner(),
+                new PolicySettings(
+                        null, null, wanted.keepLast(), null, wanted.retrySeconds(), wanted.drillEveryDays(), null));
     }
 
     void set(Draft draft, SiteEnv env, BackupSchedule schedule) {

@@ -12,12 +12,17 @@ import dev.vt.control.sites.job.JobRun;
 import dev.vt.control.sites.job.JobTarget;
 import dev.vt.control.sites.job.Jobs;
 import dev.vt.control.sites.remote.NoFields;
+import dev.vt.control.storage.backuppolicy.BackupPlanner;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Expires the backups of a site that are past their retention date, and frees their space. It does not contact the host, which may no longer exist. */
+/** Expires the backups of a site that its policies no longer retain, and frees their space. It does not contact the host, which may no longer exist. */
 final class CleanupJob extends JobKind<NoFields, CleanupJob.Result> {
     record Result(int deleted) {}
 
@@ -52,9 +57,37 @@ final class CleanupJob extends JobKind<NoFields, CleanupJob.Result> {
 
     /** Returns the backups of all sites that a job would delete. */
     List<SiteBackup> obsolete() {
-        return backups.queries.pastRetention(clock.instant()).stream()
-                .filter(backup -> backups.repositories.canDelete(backup) && !isNewestFullOfLiveEnv(backup))
+        Instant now = clock.instant();
+        return backups.queries.ofEnvsToClean(now, backups.schedules.policies.withKeepLast()).stream()
+                .collect(groupingBy(SiteBackup::siteEnvId))
+                .entrySet()
+                .stream()
+                .flatMap(ofEnv -> expired(envs.get(ofEnv.getKey()), ofEnv.getValue(), now))
+                .filter(backups.repositories::canDelete)
+                .sorted(Comparator.comparing(SiteBackup::id))
                 .toList();
+    }
+
+    private Stream<SiteBackup> expired(SiteEnv env, List<SiteBackup> ofEnv, Instant now) {
+        List<BackupPlanner.Stored> stored = ofEnv.stream()
+                .sorted(Comparator.comparing(
+                                (SiteBackup backup) -> Objects.requireNonNullElse(backup.takenAt(), Instant.EPOCH))
+                        .thenComparing(SiteBackup::id)
+                        .reversed())
+                .map(backup -> stored(env, backup))
+                .toList();
+        Set<String> ids = Set.copyOf(BackupPlanner.expired(backups.schedules.policy(env), stored, now));
+        return ofEnv.stream().filter(backup -> ids.contains(backup.id()));
+    }
+
+    /** A backup that an interrupted job has marked as expired is deleted whatever its date. */
+    private static BackupPlanner.Stored stored(SiteEnv env, SiteBackup backup) {
+        boolean completed = backup.status() == BackupStatus.COMPLETED;
+        return new BackupPlanner.Stored(
+                backup.id(),
+                completed && backup.reason() == BackupReason.SCHEDULED,
+                backup.status() == BackupStatus.EXPIRED ? Instant.EPOCH : backup.retainUntil(),
+                completed && backup.scope() == BackupScope.FULL && !env.row().deleted());
     }
 
     @Override
@@ -79,7 +112,7 @@ final class CleanupJob extends JobKind<NoFields, CleanupJob.Result> {
                 .forEach((store, stored) -> backups.repositories.forget(stored, run::stopped));
         run.commit(draft -> obsolete.forEach(
                 backup -> backups.queries.get(backup.id()).append(draft, new SiteBackupEvent.Deleted())));
-        run.log("deleted " + obsolete.size() + " backups that were past their retention date");
+        run.log("deleted " + obsolete.size() + " expired backups");
         return new Result(obsolete.size());
     }
 
@@ -91,13 +124,5 @@ final class CleanupJob extends JobKind<NoFields, CleanupJob.Result> {
                 && backups.queries.ofSite(siteId).isEmpty()) {
             backups.repositories.destroyKey(draft, siteId);
         }
-    }
-
-    private boolean isNewestFullOfLiveEnv(SiteBackup backup) {
-        return backups.queries
-                        .newestFull(backup.siteEnvId())
-                        .filter(newest -> Objects.equals(newest.id(), backup.id()))
-                        .isPresent()
-                && !envs.get(backup.siteEnvId()).row().deleted();
     }
 }

@@ -13,6 +13,8 @@ import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.framework.resource.Resource;
 import dev.vt.control.framework.resource.ResourceType;
 import dev.vt.control.framework.resource.Scope;
+import dev.vt.control.storage.backuppolicy.Attempt;
+import dev.vt.control.storage.backuppolicy.RunStatus;
 import dev.vt.eventlog.AggregateKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -105,6 +107,16 @@ public record SiteBackup(
 
     public String orgId() {
         return requireNonNull(row.orgId());
+    }
+
+    /** Returns this backup as the backup policy sees it. */
+    Attempt summary() {
+        RunStatus run = switch (status) {
+            case PENDING, RUNNING -> RunStatus.RUNNING;
+            case COMPLETED, EXPIRED -> RunStatus.SUCCEEDED;
+            case FAILED -> RunStatus.FAILED;
+        };
+        return new Attempt(id(), run, row.createdAt(), status == BackupStatus.COMPLETED, error);
     }
 
     /** Each attempt has its own tag, so that a late snapshot of an abandoned attempt is never read. */

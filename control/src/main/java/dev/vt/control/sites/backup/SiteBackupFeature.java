@@ -47,7 +47,13 @@ public final class SiteBackupFeature extends ResourceFeature<SiteBackup, SiteBac
     private final BackupReconciler reconciler;
     private final Downloads downloads;
 
-    public SiteBackupFeature(ServerContext context, SiteBackups backups, SiteEnvs envs, Jobs jobs, HostShell shell) {
+    public SiteBackupFeature(
+            ServerContext context,
+            SiteBackups backups,
+            SiteBackupAdapter adapter,
+            SiteEnvs envs,
+            Jobs jobs,
+            HostShell shell) {
         super(context, SiteBackup.TYPE, SiteBackupEvent.CODEC, new SiteBackupProjection());
         this.backups = backups;
         this.envs = envs;
@@ -55,7 +61,7 @@ public final class SiteBackupFeature extends ResourceFeature<SiteBackup, SiteBac
         this.shell = shell;
         this.create = jobs.register(new BackupJob(backups, jobs));
         this.cleanup = jobs.register(new CleanupJob(backups, envs, jobs, context.clock()));
-        this.reconciler = new BackupReconciler(context, backups, envs, jobs, create, cleanup);
+        this.reconciler = new BackupReconciler(context, backups, adapter, envs, jobs, create, cleanup);
         this.downloads = new Downloads(context.system());
     }
 

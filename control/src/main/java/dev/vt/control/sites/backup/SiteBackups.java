@@ -45,13 +45,19 @@ public final class SiteBackups implements EnvListener {
     /** @throws ProblemException {@code not_found}, or {@code backup_not_usable} unless the backup is completed */
     public SiteBackup requireCompleted(OrgScope org, String id) {
         SiteBackup backup = queries.find(org, id).orElseThrow(Refusals::notFound);
-        if (backup.status() != BackupStatus.COMPLETED) {
-            throw new ProblemException(Problem.of(
-                            ErrorCode.BACKUP_NOT_USABLE,
-                            "the status of backup " + id + " is " + JsonColumns.text(backup.status()))
-                    .withHint("vt sites backups list " + backup.target()));
-        }
+        unusable(backup).ifPresent(problem -> {
+            throw new ProblemException(problem);
+        });
         return backup;
+    }
+
+    static Optional<Problem> unusable(SiteBackup backup) {
+        return backup.status() == BackupStatus.COMPLETED
+                ? Optional.empty()
+                : Optional.of(Problem.of(
+                                ErrorCode.BACKUP_NOT_USABLE,
+                                "the status of backup " + backup.id() + " is " + JsonColumns.text(backup.status()))
+                        .withHint("vt sites backups list " + backup.target()));
     }
 
     /**
@@ -124,9 +130,7 @@ public final class SiteBackups implements EnvListener {
         Checksum.Sum sum = sent.resultNow();
         run.log("stored " + mebibytes(sum.sizeBytes()) + ", of which " + mebibytes(added)
                 + " are new; reading the backup back");
-        Checksum readBack = new Checksum(OutputStream.nullOutputStream(), run::progress);
-        repositories.read(backup, readBack, run::stopped);
-        requireSame(backup, sum.sha256(), readBack.finish());
+        verify(run, backup, sum.sha256());
         run.commit(draft -> queries.get(backup.id())
                 .append(
                         draft,
@@ -134,9 +138,16 @@ public final class SiteBackups implements EnvListener {
                                 sum.sizeBytes(),
                                 added,
                                 sum.sha256(),
-                                draft.now().plus(schedules.retention(env)))));
+                                requireNonNull(schedules.policy(env).retainUntil(draft.now())))));
         run.log("completed backup " + backup.id());
         return queries.get(backup.id());
+    }
+
+    /** @throws HostException unless the store returns the whole archive with this checksum */
+    void verify(JobRun run, SiteBackup backup, String sha256) {
+        Checksum readBack = new Checksum(OutputStream.nullOutputStream(), run::progress);
+        repositories.read(backup, readBack, run::stopped);
+        requireSame(backup, sha256, readBack.finish());
     }
 
     private SiteBackup start(JobRun run, SiteEnv env, String id) {

@@ -14,14 +14,15 @@ import dev.vt.control.sites.host.SiteHosts;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the jobs that failed recently, and the unfinished ones. Thread-safe. */
 record JobOverview(Jobs jobs, SiteEnvs envs, SiteHosts hosts, Clock clock) {
     private static final String NAME = "site jobs";
     private static final Access READ = Access.org("sites:read");
-    /** The source of site backups reports its failure, until a later backup succeeds. */
-    private static final String BACKUP = "backup_create";
+    /** Other sources report the failure of a backup or a drill, until a later one succeeds. */
+    private static final Set<String> BACKUPS = Set.of("backup_create", "backup_drill");
 
     List<OverviewSource> sources() {
         return List.of(
@@ -31,7 +32,7 @@ record JobOverview(Jobs jobs, SiteEnvs envs, SiteHosts hosts, Clock clock) {
 
     private List<ActiveProblem> problems() {
         return jobs.lastFailedSince(clock.instant().minus(ActiveProblem.FAILURE_SHOWN_FOR)).stream()
-                .filter(job -> !job.type().equals(BACKUP) && targetExists(job))
+                .filter(job -> !BACKUPS.contains(job.type()) && targetExists(job))
                 .map(job -> ActiveProblem.warning(
                         "site_job_failed",
                         subject(job),

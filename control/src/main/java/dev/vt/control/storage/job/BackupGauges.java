@@ -5,12 +5,17 @@ import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.cluster.metric.ServerMetrics.Reading;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.storage.backuppolicy.PolicySettings;
+import dev.vt.control.storage.backuppolicy.StoredPolicies;
 import dev.vt.control.storage.volume.Volumes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
 /** Publishes the outcomes and ages of volume backups and restores as metrics. Thread-safe. */
@@ -40,11 +45,20 @@ public final class BackupGauges implements Runnable {
         metrics.set(Families.RESTORES, query(FINISHED.formatted("restores")));
         metrics.set(Families.BACKUP_DRILL_AGE, query(DRILL_AGE));
 
-        List<Duration> ages = state.read(BackupGauges::ages);
-        long stale = ages.stream().filter(age -> age.compareTo(STALE_AFTER) > 0).count();
-        long oldest = ages.stream().mapToLong(Duration::toSeconds).max().orElse(0);
+        Map<String, Duration> ages = state.read(BackupGauges::ages);
+        Function<String, PolicySettings> settings = new StoredPolicies(state).all();
+        long stale = ages.entrySet().stream()
+                .filter(age -> isStale(age.getValue(), settings.apply(age.getKey())))
+                .count();
+        long oldest =
+                ages.values().stream().mapToLong(Duration::toSeconds).max().orElse(0);
         metrics.set(Families.BACKUP_STALE_VOLUMES, List.of(Reading.of(stale)));
         metrics.set(Families.BACKUP_AGE, List.of(Reading.of(oldest)));
+    }
+
+    private static boolean isStale(Duration age, PolicySettings own) {
+        return age.compareTo(STALE_AFTER) > 0
+                && age.toSeconds() > 2L * Objects.requireNonNullElse(own.everySeconds(), 0);
     }
 
     private List<Reading> query(String sql) {
@@ -52,7 +66,7 @@ public final class BackupGauges implements Runnable {
     }
 
     /** Returns, for each volume with backups enabled, the time since its last successful backup, or since its creation if it has none. */
-    private static List<Duration> ages(Handle handle) {
+    private static Map<String, Duration> ages(Handle handle) {
         Map<String, Instant> since = new HashMap<>(Volumes.createdAtOfBackupEnabled(handle));
         handle.createQuery("""
                         SELECT volume_id, max(created_at) AS created_at FROM backups
@@ -63,6 +77,7 @@ public final class BackupGauges implements Runnable {
         Instant now = handle.createQuery("SELECT now()")
                 .map((row, context) -> AggregateRow.instant(row, "now"))
                 .one();
-        return since.values().stream().map(time -> Duration.between(time, now)).toList();
+        return since.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, last -> Duration.between(last.getValue(), now)));
     }
 }

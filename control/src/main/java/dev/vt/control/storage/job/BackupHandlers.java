@@ -14,7 +14,6 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.storage.volume.Volume;
 import dev.vt.control.storage.volume.Volumes;
-import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.List;
 import java.util.Objects;
@@ -158,20 +157,10 @@ final class BackupHandlers {
                 .orElseThrow(Refusals::notFound);
     }
 
-    /**
-     * Checks that the backup is usable and starts the restore. Only the node can tell whether it can reach the store.
-     */
     private void restore(Draft draft, Call call, Backup backup, String id, String name, @Nullable String targetNodeId) {
-        if (!backup.usable()) {
-            draft.refuse(Problem.of(
-                    ErrorCode.BACKUP_NOT_USABLE,
-                    backup.row().deleted()
-                            ? "the backup was pruned"
-                            : "the backup is " + backup.status().status().word()));
-            return;
-        }
-        if (!jobs.keys().exists(backup.created().volumeId())) {
-            draft.refuse(Problem.of(ErrorCode.BACKUP_NOT_USABLE, "the backup's key was destroyed"));
+        Optional<Problem> unusable = jobs.unusable(backup);
+        if (unusable.isPresent()) {
+            draft.refuse(unusable.get());
             return;
         }
         Optional<Volumes.CreatedVolume> created = jobs.restore(draft, backup, id, name, targetNodeId);

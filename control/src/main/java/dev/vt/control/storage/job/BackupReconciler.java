@@ -1,12 +1,15 @@
 package dev.vt.control.storage.job;
 
 import dev.vt.control.cluster.config.ClusterConfig;
-import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.storage.backuppolicy.Attempt;
+import dev.vt.control.storage.backuppolicy.BackupPlanner;
+import dev.vt.control.storage.backuppolicy.BackupSubject;
+import dev.vt.control.storage.backuppolicy.DrillScheduler;
 import dev.vt.control.storage.volume.Volume;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.kernel.Problem;
@@ -15,16 +18,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jdbi.v3.core.Handle;
+import java.util.stream.Collectors;
 
 /**
- * Starts scheduled backups and drills, prunes backups beyond the retention count, deletes expired snapshots, and fails
+ * Starts scheduled backups and drills, prunes expired backups, deletes expired snapshots, and fails
  * jobs whose node never reported a result. Runs on its reconciler thread only.
  */
 final class BackupReconciler implements Reconciler {
@@ -37,10 +39,18 @@ final class BackupReconciler implements Reconciler {
     private final StateReader state;
     private final Volumes volumes;
     private final VolumeJobs jobs;
+    private final VolumeBackupAdapter adapter;
     private final SystemMutations system;
     private final Clock clock;
 
-    BackupReconciler(StateReader state, Volumes volumes, VolumeJobs jobs, SystemMutations system, Clock clock) {
+    BackupReconciler(
+            StateReader state,
+            Volumes volumes,
+            VolumeJobs jobs,
+            VolumeBackupAdapter adapter,
+            SystemMutations system,
+            Clock clock) {
+        this.adapter = adapter;
         this.state = state;
         this.volumes = volumes;
         this.jobs = jobs;
@@ -62,6 +72,7 @@ final class BackupReconciler implements Reconciler {
     public boolean wakesOn(String eventType) {
         return eventType.equals("backup.status_changed")
                 || eventType.equals("node.state_changed")
+                || eventType.startsWith("backup_policy.")
                 || eventType.startsWith("config.");
     }
 
@@ -70,24 +81,15 @@ final class BackupReconciler implements Reconciler {
         Instant now = clock.instant();
         ClusterConfig config = jobs.settings();
         Run run = new Run();
-        Map<String, List<BackupPlanner.Attempt>> attempts = state.read(BackupReconciler::attempts);
+        Map<String, List<Attempt>> attempts = adapter.attempts(null);
         if (!config.backup().stores().isEmpty()) {
-            List<BackupPlanner.Candidate> candidates = candidates(attempts);
-            BackupPlanner.due(
-                            candidates,
-                            config.backup().volumeEvery(),
-                            config.backup().volumesAtOncePerNode(),
-                            now)
+            List<Volume> live = volumes.all();
+            List<BackupSubject> subjects = adapter.subjects(live, attempts);
+            BackupPlanner.toStart(candidates(live, subjects), config.backup().volumesAtOncePerNode(), now)
                     .forEach(volume -> run.change(volume, draft -> start(draft, volume)));
-            BackupPlanner.drills(
-                            state.read(BackupReconciler::good),
-                            state.read(BackupReconciler::drills),
-                            config.backup().drillEvery(),
-                            now)
-                    .forEach(backup -> run.change(backup, draft -> drill(draft, backup)));
+            DrillScheduler.startDue(adapter, subjects, system, now).forEach(outcome -> run.count("drill", outcome));
         }
-        attempts.values().stream()
-                .flatMap(each -> BackupPlanner.prunable(each, config.backup().volumeKeepLast()).stream())
+        adapter.expired(attempts, now).stream()
                 .limit(MAX_PER_PASS)
                 .forEach(id -> run.change(id, draft -> prune(draft, id, "keep_last")));
         expired(
@@ -108,7 +110,11 @@ final class BackupReconciler implements Reconciler {
         private int changed;
 
         void change(String id, Consumer<Draft> attempt) {
-            switch (system.asSystem("storage", attempt)) {
+            count(id, system.asSystem("storage", attempt));
+        }
+
+        void count(String id, SystemMutations.Outcome outcome) {
+            switch (outcome) {
                 case SystemMutations.Outcome.Applied applied -> changed++;
                 case SystemMutations.Outcome.Unchanged unchanged -> {}
                 case SystemMutations.Outcome.Refused(Problem problem) ->
@@ -117,71 +123,26 @@ final class BackupReconciler implements Reconciler {
         }
     }
 
-    private List<BackupPlanner.Candidate> candidates(Map<String, List<BackupPlanner.Attempt>> attempts) {
-        List<BackupPlanner.Candidate> out = new ArrayList<>();
+    private List<BackupPlanner.Candidate> candidates(List<Volume> live, List<BackupSubject> subjects) {
         Set<String> online = volumes.onlineHomes();
-        for (Volume volume : volumes.backedUp()) {
-            out.add(new BackupPlanner.Candidate(
-                    volume.id(),
-                    volume.definition().homeNodeId(),
-                    online.contains(volume.definition().homeNodeId()),
-                    attempts.getOrDefault(volume.id(), List.of())));
-        }
-        return out;
-    }
-
-    /** Returns all backups by volume id, newest first. */
-    private static Map<String, List<BackupPlanner.Attempt>> attempts(Handle handle) {
-        Map<String, List<BackupPlanner.Attempt>> out = new HashMap<>();
-        handle.createQuery("SELECT id, volume_id, status, created_at, deleted_at FROM backups"
-                        + " ORDER BY created_at DESC, id DESC")
-                .map((row, context) -> out.computeIfAbsent(row.getString("volume_id"), key -> new ArrayList<>())
-                        .add(new BackupPlanner.Attempt(
-                                row.getString("id"),
-                                JobState.of(row.getString("status")).orElseThrow(),
-                                AggregateRow.instant(row, "created_at"),
-                                AggregateRow.nullableInstant(row, "deleted_at") != null)))
-                .list();
-        return out;
+        Map<String, String> homes = live.stream()
+                .collect(Collectors.toMap(
+                        Volume::id, volume -> volume.definition().homeNodeId()));
+        return subjects.stream()
+                .map(subject -> {
+                    String nodeId = Objects.requireNonNull(homes.get(subject.id()));
+                    return new BackupPlanner.Candidate(
+                            subject.id(),
+                            nodeId,
+                            online.contains(nodeId) ? subject.dueAt() : null,
+                            BackupPlanner.isRunning(subject.backups()));
+                })
+                .toList();
     }
 
     private void start(Draft draft, String volumeId) {
         volumes.find(volumeId)
                 .ifPresent(volume -> jobs.start(draft, volume, draft.newId("bak"), JobEvent.BackupCreated.SCHEDULE));
-    }
-
-    private static List<BackupPlanner.Good> good(Handle handle) {
-        return handle.createQuery("SELECT id, org_id, volume_id, created_at, deleted_at FROM backups"
-                        + " WHERE status = 'succeeded'")
-                .map((row, context) -> new BackupPlanner.Good(
-                        row.getString("org_id"),
-                        row.getString("volume_id"),
-                        row.getString("id"),
-                        AggregateRow.instant(row, "created_at"),
-                        AggregateRow.nullableInstant(row, "deleted_at") != null))
-                .list();
-    }
-
-    private static List<BackupPlanner.Drill> drills(Handle handle) {
-        return handle.createQuery("SELECT * FROM restores WHERE new_volume_name LIKE 'drill-%'")
-                .map((row, context) -> Restore.of(row))
-                .filter(Restore::isDrill)
-                .map(restore -> new BackupPlanner.Drill(
-                        Objects.requireNonNull(restore.row().orgId()),
-                        restore.created().sourceVolumeId(),
-                        restore.status().status(),
-                        restore.row().createdAt()))
-                .list();
-    }
-
-    private void drill(Draft draft, String backupId) {
-        jobs.backup(backupId)
-                .filter(backup ->
-                        backup.usable() && jobs.keys().exists(backup.created().volumeId()))
-                .ifPresent(backup -> {
-                    String id = draft.newId("rst");
-                    jobs.restore(draft, backup, id, Restore.drillName(id), null);
-                });
     }
 
     private void prune(Draft draft, String backupId, String policy) {

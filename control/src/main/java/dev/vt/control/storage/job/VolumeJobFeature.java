@@ -31,13 +31,14 @@ public final class VolumeJobFeature implements Feature {
             StateReader state,
             Volumes volumes,
             VolumeJobs jobs,
+            VolumeBackupAdapter adapter,
             Vms vms,
             Clock clock) {
         this.snapshots = new SnapshotHandlers(mutations, state, volumes, jobs);
         this.backups = new BackupHandlers(mutations, state, volumes, jobs);
         this.impact = new ImpactHandlers(state, vms, clock);
-        this.reconciler = new BackupReconciler(state, volumes, jobs, system, clock);
-        this.overview = new VolumeJobOverview(state, volumes, jobs, clock).sources();
+        this.reconciler = new BackupReconciler(state, volumes, jobs, adapter, system, clock);
+        this.overview = new VolumeJobOverview(state, volumes, jobs, adapter, clock).sources();
     }
 
     @Override

@@ -8,6 +8,9 @@ import dev.vt.control.framework.overview.RunningOperation;
 import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.storage.backuppolicy.Attempt;
+import dev.vt.control.storage.backuppolicy.BackupPlanner;
+import dev.vt.control.storage.backuppolicy.BackupSubject;
 import dev.vt.control.storage.volume.Volume;
 import dev.vt.control.storage.volume.Volumes;
 import java.time.Clock;
@@ -21,7 +24,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reports failed and missing backups of volumes, failed restores and drills, and the unfinished jobs. Thread-safe. */
-record VolumeJobOverview(StateReader state, Volumes volumes, VolumeJobs jobs, Clock clock) {
+record VolumeJobOverview(
+        StateReader state, Volumes volumes, VolumeJobs jobs, VolumeBackupAdapter adapter, Clock clock) {
     private static final Access READ = Access.org("volumes:read");
     private static final String UNFINISHED =
             " WHERE status IN ('queued', 'running') AND deleted_at IS NULL ORDER BY id";
@@ -50,36 +54,29 @@ record VolumeJobOverview(StateReader state, Volumes volumes, VolumeJobs jobs, Cl
                                     cause(backup.status()),
                                     backUp(volume))));
         }
-        Map<String, Instant> succeeded = state.read(handle -> handle.createQuery(
-                        "SELECT volume_id, max(created_at) AS created_at FROM backups WHERE status = 'succeeded' GROUP BY 1")
-                .map((row, context) -> Map.entry(row.getString("volume_id"), AggregateRow.instant(row, "created_at")))
-                .collectToMap(Map.Entry::getKey, Map.Entry::getValue));
-        for (Volume volume : volumes.backedUp()) {
-            overdue(volume, succeeded.get(volume.id()))
-                    .ifPresent(problem -> byVolume.putIfAbsent(volume.id(), problem));
+        for (BackupSubject subject : adapter.all()) {
+            if (BackupPlanner.isOverdue(subject, clock.instant())) {
+                Instant last = subject.newestRestorable().map(Attempt::at).orElse(null);
+                live(subject.id()).ifPresent(volume -> byVolume.putIfAbsent(volume.id(), overdue(volume, last)));
+            }
         }
         return List.copyOf(byVolume.values());
     }
 
-    /** A volume is overdue when its schedule has missed two backups in a row. */
-    private Optional<ActiveProblem> overdue(Volume volume, @Nullable Instant last) {
+    private ActiveProblem overdue(Volume volume, @Nullable Instant last) {
         BackupSection config = jobs.settings().backup();
-        Instant since = last == null ? volume.row().createdAt() : last;
-        if (!clock.instant().isAfter(since.plus(config.volumeEvery().multipliedBy(2)))) {
-            return Optional.empty();
-        }
         String summary = "volume " + volume.name()
                 + (last == null
                         ? " has no backup yet"
                         : " has no backup newer than " + last.truncatedTo(ChronoUnit.SECONDS));
-        return Optional.of(ActiveProblem.warning(
+        return ActiveProblem.warning(
                 "volume_backup_overdue",
                 volume.subject(),
                 summary,
                 config.stores().isEmpty()
                         ? "the cluster has no backup store; an operator must set backup.stores"
                         : null,
-                backUp(volume)));
+                backUp(volume));
     }
 
     private List<ActiveProblem> restoreProblems() {
@@ -94,7 +91,7 @@ record VolumeJobOverview(StateReader state, Volumes volumes, VolumeJobs jobs, Cl
                                 "the last " + (restore.isDrill() ? "restore drill" : "restore") + " of volume "
                                         + volume.name() + " failed",
                                 cause(restore.status()),
-                                "vt restores describe " + restore.id()))
+                                "vt volumes restores describe " + restore.id()))
                         .stream())
                 .toList();
     }
@@ -118,7 +115,7 @@ record VolumeJobOverview(StateReader state, Volumes volumes, VolumeJobs jobs, Cl
                     "backup",
                     backup.created().volumeId(),
                     backup.status(),
-                    "vt backups describe " + backup.id()));
+                    "vt volumes backups describe " + backup.id()));
         }
         for (Restore restore : select("SELECT * FROM restores" + UNFINISHED, Restore::of)) {
             all.add(operation(
@@ -127,7 +124,7 @@ record VolumeJobOverview(StateReader state, Volumes volumes, VolumeJobs jobs, Cl
                     restore.isDrill() ? "restore_drill" : "restore",
                     restore.created().sourceVolumeId(),
                     restore.status(),
-                    "vt restores describe " + restore.id()));
+                    "vt volumes restores describe " + restore.id()));
         }
         return all;
     }
@@ -157,7 +154,7 @@ record VolumeJobOverview(StateReader state, Volumes volumes, VolumeJobs jobs, Cl
     }
 
     private static String backUp(Volume volume) {
-        return "vt backups create --volume " + volume.id();
+        return "vt volumes backups create " + volume.id();
     }
 
     private static @Nullable String cause(JobEvent.StatusChanged status) {

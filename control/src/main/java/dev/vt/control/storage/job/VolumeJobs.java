@@ -9,6 +9,7 @@ import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.storage.backuppolicy.StoredPolicies;
 import dev.vt.control.storage.volume.Volume;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.AggregateKey;
@@ -51,6 +52,7 @@ public final class VolumeJobs {
     private final Supplier<ClusterConfig> config;
     private final BackupStores stores;
     private final RepositoryKeys keys;
+    private final StoredPolicies policies;
 
     /**
      * @param config the committed configuration; a cached one could be older than the event that woke a reconciler
@@ -71,6 +73,7 @@ public final class VolumeJobs {
         this.config = config;
         this.stores = new BackupStores(() -> config.get().backup().stores(), secrets);
         this.keys = new RepositoryKeys(state, wrapper, random);
+        this.policies = new StoredPolicies(state);
     }
 
     static Owner owner(AggregateRow row) {
@@ -181,6 +184,20 @@ public final class VolumeJobs {
                 backupId));
         keys.ensure(draft, volume.id());
         return true;
+    }
+
+    /** Returns why a backup cannot be restored. Only the node can tell whether it can reach the store. */
+    Optional<Problem> unusable(Backup backup) {
+        if (!backup.usable()) {
+            return Optional.of(Problem.of(
+                    ErrorCode.BACKUP_NOT_USABLE,
+                    backup.row().deleted()
+                            ? "the backup was pruned"
+                            : "the backup is " + backup.status().status().word()));
+        }
+        return keys.exists(backup.created().volumeId())
+                ? Optional.empty()
+                : Optional.of(Problem.of(ErrorCode.BACKUP_NOT_USABLE, "the backup's key was destroyed"));
     }
 
     /**
@@ -316,7 +333,7 @@ public final class VolumeJobs {
         draft.append(event(snapshot.key(), snapshot.owner(), new JobEvent.SnapshotDeleted(), null));
     }
 
-    /** A successful restore makes its verified volume available. A drill or a failed restore leaves no volume. */
+    /** A successful restore makes its verified volume available, with the backup policy of its source. A drill or a failed restore leaves no volume. */
     void report(Draft draft, Restore restore, JobEvent.StatusChanged reported) {
         draft.expect(restore.key(), restore.row().resourceVersion());
         boolean changed = draft.decided(
@@ -326,7 +343,13 @@ public final class VolumeJobs {
             if (restore.isDrill()) {
                 volumes.free(draft, restore.created().newVolumeId(), restore.id());
             } else {
-                volumes.filled(draft, restore.created().newVolumeId(), restore.id());
+                String volumeId = restore.created().newVolumeId();
+                volumes.filled(draft, volumeId, restore.id());
+                policies.set(
+                        draft,
+                        volumeId,
+                        restore.owner(),
+                        policies.of(restore.created().sourceVolumeId()));
             }
         }
         if (changed && reported.status() == JobState.FAILED) {

@@ -12,7 +12,7 @@
  *
  * <p>The password of a volume's repository is a side record under the master key. It is created with the first backup
  * and
- * delivered only to the node that runs a job. {@link BackupPlanner} schedules backups and pruning.
+ * delivered only to the node that runs a job. {@link VolumeBackupAdapter} connects volumes to the backup policy.
  */
 @NullMarked
 package dev.vt.control.storage.job;

@@ -6,6 +6,8 @@ import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.JsonColumns;
+import dev.vt.control.storage.backuppolicy.Attempt;
+import dev.vt.control.storage.backuppolicy.RunStatus;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
@@ -108,6 +110,15 @@ record VmBackup(
 
     boolean isUsable() {
         return success != null && !row.deleted();
+    }
+
+    Attempt attempt() {
+        RunStatus run = switch (status()) {
+            case RUNNING -> RunStatus.RUNNING;
+            case SUCCEEDED -> RunStatus.SUCCEEDED;
+            case FAILED -> RunStatus.FAILED;
+        };
+        return new Attempt(id(), run, dataTime(), isUsable(), failure == null ? null : failure.reasonCode());
     }
 
     RestorePoint restorePoint() {

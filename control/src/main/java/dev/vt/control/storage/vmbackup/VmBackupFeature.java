@@ -24,12 +24,13 @@ public final class VmBackupFeature implements Feature {
     public VmBackupFeature(
             ServerContext context,
             VmBackups backups,
+            VmBackupAdapter adapter,
             Vms vms,
             VmRestores restores,
             Supplier<ClusterConfig> config,
             ServerMetrics metrics) {
         this.handlers = new VmBackupHandlers(context.mutations(), context.state(), backups, vms, restores);
-        this.reconciler = new VmBackupReconciler(context, backups, vms, config, metrics);
+        this.reconciler = new VmBackupReconciler(context, backups, adapter, vms, config, metrics);
         this.overview = List.of(OverviewSource.operations(
                 "VM backups", Access.operator("vms:read"), () -> context.state().read(VmBackupQueries::running)));
     }

@@ -190,16 +190,9 @@ final class VmBackupHandlers {
     }
 
     private void requireRestorable(VmBackup backup, @Nullable String nodeId) {
-        if (!backup.isUsable()) {
-            throw new ProblemException(Problem.of(ErrorCode.BACKUP_NOT_USABLE, "the backup has not succeeded")
-                    .withHint("vt vms backups " + backup.created().vmName()));
-        }
-        if (!backups.hasStore(backup)) {
-            throw new ProblemException(Problem.of(
-                            ErrorCode.BACKUP_NOT_USABLE,
-                            "the backup's store, " + backup.created().store() + ", is no longer configured")
-                    .withHint("add it to backup.stores again; to show the current stores: vt config show"));
-        }
+        backups.unusable(backup).ifPresent(problem -> {
+            throw new ProblemException(problem);
+        });
         if (nodeId != null && !backups.isReachable(nodeId)) {
             throw new ProblemException(
                     Problem.of(ErrorCode.NODE_NOT_ELIGIBLE, "node " + nodeId + " is unknown or offline")
@@ -210,8 +203,7 @@ final class VmBackupHandlers {
     private String inPlace(Draft draft, Vm vm, VmBackup backup, Restore body) {
         if (vm.row().deleted()) {
             throw new ProblemException(Problem.of(ErrorCode.VM_STATE, "the backup's VM was deleted")
-                    .withHint("restore it as a new VM: vt vms restore " + vm.name() + " --backup " + backup.id()
-                            + " --as " + vm.name()));
+                    .withHint("restore it as a new VM: vt vms backups restore " + backup.id() + " --as " + vm.name()));
         }
         draft.id("vm", vm.id()).change(Change.update("vm", vm.id(), vm.name(), "restores"));
         return restores.inPlace(draft, vm, backup.restorePoint(), body.nodeId(), body.start());

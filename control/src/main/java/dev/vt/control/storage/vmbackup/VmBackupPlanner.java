@@ -1,19 +1,23 @@
 package dev.vt.control.storage.vmbackup;
 
 import dev.vt.api.node.VmBackupJob;
-import dev.vt.control.compute.vm.BackupSchedule;
 import dev.vt.control.compute.vm.VmOperation;
 import dev.vt.control.compute.vm.VmStatus;
+import dev.vt.control.storage.backuppolicy.Attempt;
+import dev.vt.control.storage.backuppolicy.BackupKind;
+import dev.vt.control.storage.backuppolicy.BackupPlanner;
+import dev.vt.control.storage.backuppolicy.BackupPolicy;
 import dev.vt.control.storage.vmbackup.VmBackupEvent.Failed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a VM is backed up, when a running backup is abandoned, and which backups expire. Pure. Each
+ * The rules that VMs add to {@link BackupPlanner}: when a backup is out of date or abandoned, and how deleted backups are purged. Pure. Each
  * {@code history} is the backups of one VM, including deleted ones, newest first.
  */
 final class VmBackupPlanner {
@@ -21,7 +25,6 @@ final class VmBackupPlanner {
     /** Leaves space in the batch for other events. */
     static final int MAX_PER_BATCH = 40;
 
-    private static final Duration RETRY_AFTER = Duration.ofMinutes(10);
     private static final int KEEP_FAILED = 3;
     /** Pruning a repository costs more than a small backup, so deleted backups are purged in groups. */
     private static final int PURGE_GROUP = 10;
@@ -68,38 +71,42 @@ final class VmBackupPlanner {
      * @param restoredAt when the VM's disks were last restored, which makes earlier backups out of date
      */
     static Optional<Instant> dueAt(
-            BackupSchedule schedule, BackupSource vm, @Nullable Instant restoredAt, List<VmBackup> history) {
-        if (history.stream().anyMatch(backup -> backup.status() == VmBackup.Status.RUNNING)) {
-            return Optional.empty();
-        }
-        VmBackup last = history.stream()
+            String vmId, BackupPolicy policy, BackupSource vm, @Nullable Instant restoredAt, List<VmBackup> history) {
+        List<VmBackup> relevant = history.stream()
                 .filter(backup -> !backup.row().deleted() || backup.failure() != null)
-                .findFirst()
-                .orElse(null);
-        if (last == null || !vm.hasDisksOf(last) || (restoredAt != null && restoredAt.isAfter(last.dataTime()))) {
+                .toList();
+        List<Attempt> attempts = relevant.stream().map(VmBackup::attempt).toList();
+        Optional<Instant> planned = BackupPlanner.dueAt(BackupKind.VM, vmId, policy, attempts, Instant.EPOCH);
+        if (planned.isEmpty() || relevant.isEmpty()) {
+            return planned;
+        }
+        VmBackup last = relevant.getFirst();
+        if (!vm.hasDisksOf(last) || (restoredAt != null && restoredAt.isAfter(last.dataTime()))) {
             return Optional.of(Instant.EPOCH);
         }
+        if (last.failure() == null) {
+            return planned;
+        }
         // An early retry would copy all the data again, with the same result.
-        if (last.failure() == null || last.failure().reasonCode().equals(VmBackupJob.PAUSE_LIMIT)) {
-            return Optional.of(last.dataTime().plus(schedule.every()));
+        if (last.failure().reasonCode().equals(VmBackupJob.PAUSE_LIMIT)) {
+            return Optional.of(BackupPlanner.nextAfter(BackupKind.VM, vmId, policy, last.dataTime()));
         }
-        if (superseded(last, vm).isPresent()) {
-            return Optional.of(last.dataTime());
-        }
-        return Optional.of(
-                last.dataTime().plus(schedule.every().compareTo(RETRY_AFTER) < 0 ? schedule.every() : RETRY_AFTER));
+        return superseded(last, vm).isPresent() ? Optional.of(last.dataTime()) : planned;
     }
 
     /**
-     * Returns the backups that retention deletes: scheduled ones beyond the count, and older failures. Manual backups
+     * Returns the backups that retention deletes: scheduled ones that the policy no longer retains, and older failures. Manual backups
      * remain, and so do all successful ones while the VM has no schedule.
      */
-    static List<VmBackup> expired(@Nullable BackupSchedule schedule, List<VmBackup> history) {
-        Stream<VmBackup> surplus = schedule == null
-                ? Stream.empty()
-                : history.stream()
-                        .filter(backup -> backup.isUsable() && backup.created().trigger() == VmBackup.Trigger.SCHEDULE)
-                        .skip(schedule.keepLast());
+    static List<VmBackup> expired(BackupPolicy policy, List<VmBackup> history, Instant now) {
+        List<BackupPlanner.Stored> scheduled = history.stream()
+                .filter(backup -> policy.hasSchedule()
+                        && backup.isUsable()
+                        && backup.created().trigger() == VmBackup.Trigger.SCHEDULE)
+                .map(backup -> new BackupPlanner.Stored(backup.id(), true, policy.retainUntil(backup.dataTime()), true))
+                .toList();
+        Set<String> ids = Set.copyOf(BackupPlanner.expired(policy, scheduled, now));
+        Stream<VmBackup> surplus = history.stream().filter(backup -> ids.contains(backup.id()));
         Stream<VmBackup> failed = history.stream()
                 .filter(backup -> backup.failure() != null && !backup.row().deleted())
                 .skip(KEEP_FAILED);

@@ -90,7 +90,7 @@ public final class VmBackupQueries implements VmBackupLookup {
                         false,
                         null,
                         backup.row().createdAt(),
-                        "vt vms backups " + backup.created().vmName()))
+                        "vt vms backups list " + backup.created().vmName()))
                 .toList();
     }
 

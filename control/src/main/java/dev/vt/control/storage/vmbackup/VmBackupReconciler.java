@@ -9,39 +9,55 @@ import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.storage.backuppolicy.BackupPlanner;
+import dev.vt.control.storage.backuppolicy.BackupPolicy;
+import dev.vt.control.storage.backuppolicy.BackupSubject;
+import dev.vt.control.storage.backuppolicy.DrillScheduler;
 import dev.vt.kernel.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts scheduled backups of VMs, gives up those that cannot finish, and applies retention. Runs on its reconciler
+ * Starts scheduled backups and drills of VMs, gives up those that cannot finish, and applies retention. Runs on its reconciler
  * thread only.
  */
 final class VmBackupReconciler implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(VmBackupReconciler.class);
     private static final Duration PERIOD = Duration.ofSeconds(10);
     private static final Set<String> WAKE_ON = Set.of(
-            "vm.backup_schedule_set", "vm.status_changed", "vm.operation_started", "vm.deleted", "vm_backup.succeeded");
+            "vm.backup_schedule_set",
+            "vm.status_changed",
+            "vm.operation_started",
+            "vm.operation_ended",
+            "vm.deleted",
+            "vm_backup.succeeded");
 
     private final ServerContext context;
     private final VmBackups backups;
+    private final VmBackupAdapter adapter;
     private final Vms vms;
     private final Supplier<ClusterConfig> config;
     private final ServerMetrics metrics;
 
     VmBackupReconciler(
-            ServerContext context, VmBackups backups, Vms vms, Supplier<ClusterConfig> config, ServerMetrics metrics) {
+            ServerContext context,
+            VmBackups backups,
+            VmBackupAdapter adapter,
+            Vms vms,
+            Supplier<ClusterConfig> config,
+            ServerMetrics metrics) {
+        this.adapter = adapter;
         this.context = context;
         this.backups = backups;
         this.vms = vms;
@@ -61,7 +77,7 @@ final class VmBackupReconciler implements Reconciler {
 
     @Override
     public boolean wakesOn(String eventType) {
-        return WAKE_ON.contains(eventType) || eventType.startsWith("config.");
+        return WAKE_ON.contains(eventType) || eventType.startsWith("config.") || eventType.startsWith("backup_policy.");
     }
 
     @Override
@@ -72,14 +88,20 @@ final class VmBackupReconciler implements Reconciler {
             pass.abandon(vm, history);
             pass.expire(vm, history);
         }));
-        pass.startDue(histories);
+        adapter.runningDrills().forEach(drill -> pass.change(drill.id(), draft -> adapter.finishDrill(draft, drill)));
+        List<BackupSubject> subjects =
+                adapter.subjects(pass.changed == 0 ? histories : context.state().read(VmBackupQueries::byVm));
+        pass.startDue(subjects);
+        DrillScheduler.startDue(adapter, subjects, context.system(), pass.now)
+                .forEach(outcome -> pass.count("drill", outcome));
         return new ReconcileReport(histories.size(), pass.changed, pass.problems);
     }
 
     /** One run of the reconciler. */
     private final class Pass {
         private final Instant now = context.clock().instant();
-        private final Map<String, Integer> runningByNode = new HashMap<>();
+        private final Function<Vm, BackupPolicy> policies = adapter.policies();
+        private final List<BackupPlanner.Candidate> candidates = new ArrayList<>();
         private final List<String> problems = new ArrayList<>();
         private int changed;
 
@@ -91,7 +113,8 @@ final class VmBackupReconciler implements Reconciler {
                 String nodeId = backup.created().nodeId();
                 VmBackupPlanner.abandoned(backup, backups.source(vm), backups.isReachable(nodeId), now)
                         .ifPresentOrElse(
-                                failure -> fail(backup, failure), () -> runningByNode.merge(nodeId, 1, Integer::sum));
+                                failure -> fail(backup, failure),
+                                () -> candidates.add(new BackupPlanner.Candidate(vm.id(), nodeId, null, true)));
             }
         }
 
@@ -114,7 +137,7 @@ final class VmBackupReconciler implements Reconciler {
                     ? history.stream()
                             .filter(backup -> !backup.row().deleted() && backup.status() != VmBackup.Status.RUNNING)
                             .toList()
-                    : VmBackupPlanner.expired(vm.backupSchedule(), history);
+                    : VmBackupPlanner.expired(policies.apply(vm), history, now);
             if (expired.isEmpty()) {
                 return;
             }
@@ -139,47 +162,41 @@ final class VmBackupReconciler implements Reconciler {
             }
         }
 
-        /** Starts the backups that are due, the longest overdue first. */
-        void startDue(Map<String, List<VmBackup>> histories) {
-            record Due(Instant at, Vm vm) {}
-            List<Due> due = new ArrayList<>();
-            for (Vm vm : context.state().read(Vms::withBackupSchedule)) {
-                List<VmBackup> history = histories.getOrDefault(vm.id(), List.of());
-                BackupSource source = backups.source(vm);
-                if (history.stream()
-                        .anyMatch(backup -> backup.isUsable()
-                                && source.hasDisksOf(backup)
-                                && !vm.mayHaveChangedSince(backup.dataTime()))) {
-                    continue;
+        void startDue(List<BackupSubject> subjects) {
+            Map<String, Vm> ready = new HashMap<>();
+            for (BackupSubject subject : subjects) {
+                Instant dueAt = subject.dueAt();
+                if (dueAt != null && !dueAt.isAfter(now)) {
+                    vms.find(subject.id())
+                            .filter(vm -> backups.obstacle(vm).isEmpty())
+                            .ifPresent(vm -> {
+                                ready.put(vm.id(), vm);
+                                candidates.add(new BackupPlanner.Candidate(vm.id(), nodeId(vm), dueAt, false));
+                            });
                 }
-                VmBackupPlanner.dueAt(
-                                Objects.requireNonNull(vm.backupSchedule()),
-                                source,
-                                vm.restoredFrom() == null
-                                        ? null
-                                        : vm.restoredFrom().restoredAt(),
-                                history)
-                        .filter(at -> !at.isAfter(now) && backups.obstacle(vm).isEmpty())
-                        .ifPresent(at -> due.add(new Due(at, vm)));
             }
-            due.sort(Comparator.comparing(Due::at));
-            due.forEach(each -> start(each.vm()));
+            BackupPlanner.toStart(candidates, config.get().backup().volumesAtOncePerNode(), now)
+                    .forEach(vmId -> start(Objects.requireNonNull(ready.get(vmId))));
         }
 
         private void start(Vm vm) {
-            String nodeId = Objects.requireNonNull(vm.place()).nodeId();
-            if (runningByNode.merge(nodeId, 1, Integer::sum)
-                            <= config.get().backup().volumesAtOncePerNode()
-                    && change(
-                            vm.id(),
-                            draft -> backups.start(
-                                    draft, draft.newId(VmBackup.ID_PREFIX), vm, VmBackup.Trigger.SCHEDULE))) {
-                log.info("scheduled vm backup started vm={} node={}", vm.id(), nodeId);
+            if (change(
+                    vm.id(),
+                    draft -> backups.start(draft, draft.newId(VmBackup.ID_PREFIX), vm, VmBackup.Trigger.SCHEDULE))) {
+                log.info("scheduled vm backup started vm={} node={}", vm.id(), nodeId(vm));
             }
         }
 
+        private static String nodeId(Vm vm) {
+            return Objects.requireNonNull(vm.place()).nodeId();
+        }
+
         private boolean change(String id, Consumer<Draft> attempt) {
-            switch (context.system().asSystem("storage", attempt)) {
+            return count(id, context.system().asSystem("storage", attempt));
+        }
+
+        private boolean count(String id, SystemMutations.Outcome outcome) {
+            switch (outcome) {
                 case SystemMutations.Outcome.Applied applied -> {
                     changed++;
                     return true;

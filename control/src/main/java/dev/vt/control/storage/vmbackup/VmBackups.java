@@ -136,7 +136,7 @@ public final class VmBackups {
         if (running.size() > 1) {
             draft.refuse(
                     Problem.of(ErrorCode.VM_BUSY, "backup " + running.getFirst().id() + " of the VM is already waiting")
-                            .withHint("vt vms backups " + vm.name()));
+                            .withHint("vt vms backups list " + vm.name()));
             return;
         }
         keys.ensure(draft, vm.id());
@@ -165,9 +165,21 @@ public final class VmBackups {
         }
     }
 
-    /** Whether the backup's store is still configured. */
-    boolean hasStore(VmBackup backup) {
-        return stores.names().contains(backup.created().store());
+    /** Returns why a backup cannot be restored. */
+    Optional<Problem> unusable(VmBackup backup) {
+        if (!backup.isUsable()) {
+            return Optional.of(Problem.of(
+                            ErrorCode.BACKUP_NOT_USABLE,
+                            backup.row().deleted() ? "the backup was deleted" : "the backup has not succeeded")
+                    .withHint("vt vms backups list " + backup.created().vmName()));
+        }
+        if (!stores.names().contains(backup.created().store())) {
+            return Optional.of(Problem.of(
+                            ErrorCode.BACKUP_NOT_USABLE,
+                            "the backup's store, " + backup.created().store() + ", is no longer configured")
+                    .withHint("add it to backup.stores again; to show the current stores: vt config show"));
+        }
+        return Optional.empty();
     }
 
     /** Makes every copy of a VM's backups unreadable. */

@@ -197,7 +197,7 @@ final class VolumeDecider {
 
     private static Problem held() {
         return Problem.of(ErrorCode.RESOURCE_DELETED, "the volume's data is no longer retained")
-                .withHint("vt backups list --volume VOLUME, then: vt restores create --backup ID");
+                .withHint("vt volumes backups list VOLUME, then: vt volumes backups restore BACKUP");
     }
 
     /** A report can neither revive a volume that is being freed nor delete one that is not. */

@@ -62,7 +62,7 @@ public final class VolumeReplacement {
             return Optional.of(Problem.of(
                             ErrorCode.VOLUME_CONSTRAINTS_INVALID,
                             "process " + process + " has " + together + " volumes, which must be on one node")
-                    .withHint("stop it and restore each to the other node: vt restores create --backup ID --node "
+                    .withHint("stop it and restore each to the other node: vt volumes backups restore BACKUP --node "
                             + nodeId));
         }
         return placementProblem(wanted.of(env(volume, envId), process, size, nodeId));

@@ -292,10 +292,9 @@ public final class Volumes {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns the created volumes that have backups enabled, sorted by id. */
-    public List<Volume> backedUp() {
-        return state.read(handle -> handle.createQuery(
-                        "SELECT * FROM volumes WHERE backup_enabled AND made AND deleted_at IS NULL ORDER BY id")
+    /** Returns the volumes of all orgs that are not deleted, sorted by id, without their attachments. */
+    public List<Volume> all() {
+        return state.read(handle -> handle.createQuery("SELECT * FROM volumes WHERE deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> Volume.of(row, null))
                 .list());
     }
@@ -311,6 +310,14 @@ public final class Volumes {
                         ActiveProblem.cause(volume.detail(), volume.reasonCode()),
                         "vt volumes describe " + volume.id()))
                 .list());
+    }
+
+    /** Turns the scheduled backups of a volume on or off. */
+    public void enableBackups(Draft draft, Volume volume, boolean enabled) {
+        VolumeWriter writer = new VolumeWriter(
+                this, draft, Objects.requireNonNull(volume.row().orgId()), null);
+        writer.update(volume, volume.name(), enabled);
+        writer.finish();
     }
 
     /** A volume that the batch creates. */

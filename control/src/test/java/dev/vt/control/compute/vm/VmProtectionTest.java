@@ -16,7 +16,7 @@ class VmProtectionTest {
         assertThat(new VmProtection(300, 14, latest, true, null).condition("vm_1", "db"))
                 .contains(new ClusterCondition(
                         "vm_backup_overdue",
-                        "VM db has no backup newer than 1970-01-01T00:00:00Z; see vt vms backups db",
+                        "VM db has no backup newer than 1970-01-01T00:00:00Z; see vt vms backups list db",
                         "vm_1"));
     }
 }

@@ -155,4 +155,33 @@ class SiteBackupsTest {
                         .asText())
                 .isEqualTo("site.zip");
     }
+
+    @Test
+    void thePolicyChangesTheScheduleAndADrillReadsTheBackup() {
+        String policy = shop + "/backup-policy";
+        assertThat(client.patch(policy, Json.object().put("every_seconds", 7200))
+                        .code())
+                .isEqualTo("invalid_argument");
+        client.patch(
+                policy,
+                Json.object()
+                        .put("hour_utc", 9)
+                        .put("keep_days", 5)
+                        .put("keep_last", 2)
+                        .put("scope", "db"));
+        JsonNode schedule = sites.get(shop + "/backup-schedule");
+        assertThat(List.of("frequency", "hour_utc", "retention_days", "scope"))
+                .map(field -> schedule.path(field).asText())
+                .containsExactly("off", "9", "5", "db");
+        assertThat(sites.get(policy).at("/policy/keep_last").asInt()).isEqualTo(2);
+
+        String id = sites.succeed(client.post(shop + "/backups", Json.object()))
+                .at("/result/backup_id")
+                .asText();
+        String drill = client.post(shop + "/backup-drills", Json.object()).id();
+        JsonNode done = sites.await(shop + "/backup-drills/" + drill, each -> each.has("ended_at"));
+        assertThat(done.path("status").asText()).isEqualTo("succeeded");
+        assertThat(done.path("backup_id").asText()).isEqualTo(id);
+        assertThat(sites.get(policy).at("/last_drill/id").asText()).isEqualTo(drill);
+    }
 }

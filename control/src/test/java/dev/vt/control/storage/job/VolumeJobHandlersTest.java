@@ -13,7 +13,9 @@ import dev.vt.api.proto.JobCredentialsRequest;
 import dev.vt.api.proto.JobCredentialsResponse;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.control.testing.LogCapture;
+import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
+import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
@@ -487,5 +489,90 @@ class VolumeJobHandlersTest {
                         .get("/v1/nodes/node_00000000000000000000000000/impact")
                         .code())
                 .isEqualTo("not_found");
+    }
+
+    @Test
+    void aVolumeHasItsOwnPolicyAndARestoredVolumeInheritsIt() {
+        store();
+        String oldest = backedUp();
+        String newest = backedUp();
+        String path = shop.org() + "/volumes/" + volume + "/backup-policy";
+        assertThat(shop.client().get(path).json().path("policy").toString())
+                .isEqualTo("{\"every_seconds\":0,\"keep_last\":14,\"retry_seconds\":600,\"drill_every_days\":30}");
+        for (ObjectNode invalid : List.of(
+                Json.object().put("every_seconds", 60),
+                Json.object().put("keep_last", 0),
+                Json.object().put("scope", "db"),
+                Json.object().put("every_seconds", 7 * 3600).put("hour_utc", 1))) {
+            assertThat(shop.client().patch(path, invalid).code())
+                    .as(invalid.toString())
+                    .isEqualTo("invalid_argument");
+        }
+
+        shop.client()
+                .patch(
+                        path,
+                        Json.object()
+                                .put("every_seconds", 7 * 86_400)
+                                .put("hour_utc", 4)
+                                .put("keep_last", 1));
+        assertThat(get("/volumes/" + volume).path("backup_enabled").asBoolean()).isTrue();
+        assertThat(shop.client().get(path).json().path("next_backup_at").asText())
+                .endsWith("T04:00:00Z");
+        await(
+                "pruned",
+                () -> shop.client()
+                        .get(shop.org() + "/backups/" + oldest)
+                        .code()
+                        .equals("resource_deleted"));
+
+        TestReply restoring = restore(newest);
+        planned(restoring.id());
+        finish(restoring.id(), "succeeded", "");
+        JsonNode inherited =
+                get("/volumes/" + restoring.resource().path("new_volume_id").asText() + "/backup-policy");
+        assertThat(inherited.at("/policy/keep_last").asInt()).isEqualTo(1);
+
+        JsonNode reset = shop.client()
+                .patch(path, Json.object().put("every_seconds", 0).putNull("keep_last"))
+                .resource();
+        assertThat(reset.at("/policy/keep_last").asInt()).isEqualTo(14);
+        assertThat(get("/volumes/" + volume).path("backup_enabled").asBoolean()).isFalse();
+    }
+
+    @Test
+    void theOverviewShowsAFailedDrillOnlyToThoseWhoMayReadTheVolume() {
+        store();
+        String drills = shop.org() + "/volumes/" + volume + "/backup-drills";
+        assertThat(shop.client().post(drills, Json.object()).code()).isEqualTo("backup_not_usable");
+        String backup = backedUp();
+        String drill = shop.client().post(drills, Json.object()).id();
+        assertThat(shop.client().post(drills, Json.object()).code()).isEqualTo("invalid_state");
+        assertThat(overview(shop.client()))
+                .as("the temporary volume is not listed")
+                .hasSize(1);
+        planned(drill);
+        finish(drill, "failed", "integrity_check_failed");
+        assertThat(shop.client()
+                        .get(drills + "/" + drill)
+                        .json()
+                        .path("backup_id")
+                        .asText())
+                .isEqualTo(backup);
+        assertThat(overview(shop.client()).at("/0/problem/code").asText()).isEqualTo("drill_failed");
+
+        People.Person member = People.member(server, "reader@example.com", "readonly");
+        assertThat(overview(member.token(List.of("volumes:read"), null))).hasSize(1);
+        assertThat(overview(member.token(List.of("apps:read"), null))).isEmpty();
+        assertThat(overview(member.token(List.of("volumes:read"), shop.envId())))
+                .isEmpty();
+        assertThat(overview(People.user(server, "stranger@example.com").token(List.of("volumes:read"), null)))
+                .isEmpty();
+    }
+
+    private static JsonNode overview(TestClient client) {
+        TestReply reply = client.get("/v1/backup-status");
+        assertThat(reply.status()).as(reply.toString()).isEqualTo(200);
+        return reply.json().path("items");
     }
 }

@@ -15,6 +15,7 @@ import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -135,6 +136,74 @@ class VmBackupFeatureTest {
                         "expired",
                         () -> get(BACKUPS + "?vm_id=" + id).path("items").isEmpty());
             }
+        }
+    }
+
+    @Test
+    void aDrillRestoresToATemporaryVmAndDeletesIt() {
+        server.images().put(IMAGE, "db");
+        ObjectNode config = Json.object();
+        config.putObject("document").putObject("backup").putArray("stores").add("main=dir:/srv/vt-backups");
+        ok(server.operator().ifMatch(0).put("/v1/cluster/config", config));
+        try (TestNode node = join("first")) {
+            String id = server.operator()
+                    .post("/v1/vms", Json.object().put("name", "db").put("image", IMAGE))
+                    .id();
+            String vm = "/v1/vms/" + id;
+            String disk = ok(server.operator()
+                            .post("/v1/disks", Json.object().put("name", "data").put("size_bytes", 1L << 30)))
+                    .id();
+            ok(server.operator()
+                    .post("/v1/disks/" + disk + "/attach", Json.object().put("vm_id", id)));
+            ok(post(vm + "/start"));
+            awaitVm(vm, "running");
+
+            String policy = vm + "/backup-policy";
+            assertThat(server.operator()
+                            .patch(policy, Json.object().put("keep_last", 3))
+                            .code())
+                    .isEqualTo("invalid_argument");
+            ok(server.operator()
+                    .patch(
+                            policy,
+                            Json.object()
+                                    .put("every_seconds", 30 * 86_400)
+                                    .put("keep_last", 3)
+                                    .put("drill_every_days", 7)));
+            assertThat(get(vm).at("/backup/keep_last").asInt()).isEqualTo(3);
+            String backup = Objects.requireNonNull(
+                            planned(node, id, plan -> plan.backup() != null).backup())
+                    .backupId();
+            finish(node, backup, "");
+            await("backed up", () -> get(policy).has("last_backup"));
+
+            node.holdsOperations(true);
+            TestReply started = ok(server.operator().post(vm + "/backup-drills", Json.object()));
+            String operation = started.resource().path("work_id").asText();
+            String copy = get("/v1/operations/" + operation).path("vm_id").asText();
+            PlannedVm restoring = planned(node, copy, plan -> plan.operation() != null);
+            assertThat(restoring.desiredState()).isEqualTo(PlannedVm.DesiredState.STOPPED);
+            assertThat(restoredDisks(restoring)).containsValue(disk).doesNotContainKey(disk);
+            assertThat(get("/v1/backup-status").path("items")).hasSize(1);
+            finish(node, operation, "integrity_check_failed");
+            await("failed", () -> get(policy).at("/problem/code").asText().equals("drill_failed"));
+            assertThat(get(policy).at("/last_drill/reason_code").asText()).isEqualTo("integrity_check_failed");
+
+            assertThat(get("/v1/problems").toString()).contains("vm_drill_failed");
+
+            // A failed drill is repeated automatically after a day.
+            node.holdsOperations(false);
+            server.advance(Duration.ofHours(25));
+            ok(server.operator().patch(policy, Json.object().put("drill_every_days", 8)));
+            await(
+                    "repeated",
+                    () -> get(policy).at("/last_drill/status").asText().equals("succeeded"));
+            assertThat(get(policy).has("problem")).isFalse();
+            await("temporary VMs deleted", () -> get("/v1/vms").path("items").size() == 1);
+            assertThat(get("/v1/disks").path("items"))
+                    .extracting(each -> each.path("id").asText())
+                    .containsExactly(disk);
+            assertThat(find(node, id).orElseThrow().desiredState()).isEqualTo(PlannedVm.DesiredState.RUNNING);
         }
     }
 

@@ -2,11 +2,12 @@ package dev.vt.control.storage.vmbackup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.control.compute.vm.BackupSchedule;
 import dev.vt.control.compute.vm.RestorePoint.SavedDisk;
 import dev.vt.control.compute.vm.VmOperation;
 import dev.vt.control.compute.vm.VmStatus;
 import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.storage.backuppolicy.BackupPolicy;
+import dev.vt.control.storage.backuppolicy.PolicySettings;
 import dev.vt.control.storage.vmbackup.VmBackup.Status;
 import dev.vt.control.storage.vmbackup.VmBackup.Trigger;
 import dev.vt.control.storage.vmbackup.VmBackupEvent.Purge;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class VmBackupPlannerTest {
-    private static final BackupSchedule HOURLY = new BackupSchedule(3600, 2);
+    private static final BackupPolicy HOURLY = new BackupPolicy(3600, null, 2, null, 600, 30, null);
     private static final BackupSource VM = source("node_1", 1, null);
 
     private static BackupSource source(String nodeId, int epoch, VmOperation.@Nullable Kind operation) {
@@ -76,14 +77,14 @@ class VmBackupPlannerTest {
                 List.of(new SavedDisk("disk_1", "data", 0, 1, "default")),
                 minute(0));
 
-        assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, List.of())).contains(Instant.EPOCH);
-        assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, List.of(backup(5, Status.RUNNING))))
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, VM, null, List.of())).contains(Instant.EPOCH);
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, VM, null, List.of(backup(5, Status.RUNNING))))
                 .isEmpty();
-        assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, good)).contains(minute(65));
-        assertThat(VmBackupPlanner.dueAt(HOURLY, VM, minute(6), good)).contains(Instant.EPOCH);
-        assertThat(VmBackupPlanner.dueAt(HOURLY, withDisk, null, good)).contains(Instant.EPOCH);
-        assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, failed)).contains(minute(15));
-        assertThat(VmBackupPlanner.dueAt(HOURLY, source("node_2", 1, null), null, failed))
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, VM, null, good)).contains(minute(65));
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, VM, minute(6), good)).contains(Instant.EPOCH);
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, withDisk, null, good)).contains(Instant.EPOCH);
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, VM, null, failed)).contains(minute(15));
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, source("node_2", 1, null), null, failed))
                 .contains(minute(5));
     }
 
@@ -91,9 +92,9 @@ class VmBackupPlannerTest {
     void aBackupIsDueOnceADiskWasDetachedAndAttachedAgain() {
         BackupSource reattached = new BackupSource("node_1", 1, VmStatus.STOPPED, null, VM.disks(), minute(6));
 
-        assertThat(VmBackupPlanner.dueAt(HOURLY, reattached, null, List.of(backup(5, Status.SUCCEEDED))))
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, reattached, null, List.of(backup(5, Status.SUCCEEDED))))
                 .contains(Instant.EPOCH);
-        assertThat(VmBackupPlanner.dueAt(HOURLY, reattached, null, List.of(backup(6, Status.SUCCEEDED))))
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, reattached, null, List.of(backup(6, Status.SUCCEEDED))))
                 .contains(minute(66));
     }
 
@@ -103,7 +104,8 @@ class VmBackupPlannerTest {
         VmBackup tooLong = new VmBackup(
                 failed.row(), failed.created(), null, new VmBackupEvent.Failed("pause_limit", null), failed.endedAt());
 
-        assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, List.of(tooLong))).contains(minute(65));
+        assertThat(VmBackupPlanner.dueAt("vm_1", HOURLY, VM, null, List.of(tooLong)))
+                .contains(minute(65));
     }
 
     @Test
@@ -119,10 +121,10 @@ class VmBackupPlannerTest {
                 backup(2, Status.SUCCEEDED),
                 backup(1, Status.SUCCEEDED, Trigger.MANUAL, false, null));
 
-        assertThat(VmBackupPlanner.expired(HOURLY, history))
+        assertThat(VmBackupPlanner.expired(HOURLY, history, minute(10)))
                 .extracting(VmBackup::id)
                 .containsExactly("vbk_2", "vbk_6");
-        assertThat(VmBackupPlanner.expired(null, history))
+        assertThat(VmBackupPlanner.expired(HOURLY.with(PolicySettings.NONE.withEvery(0)), history, minute(10)))
                 .extracting(VmBackup::id)
                 .containsExactly("vbk_6");
     }

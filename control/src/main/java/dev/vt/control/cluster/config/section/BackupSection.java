@@ -14,10 +14,10 @@ import java.util.List;
  * @param controlPlaneKeepLast the number of full backups of the control plane that the store retains, and of backup files that each server retains
  * @param stores the stores for backups, as {@code NAME=dir:/PATH} or {@code NAME=s3:URL/BUCKET[/PREFIX]
  *     ENV}; new backups go to the first
- * @param volumeEvery the interval between backups of each volume
+ * @param volumeEvery the interval between backups of a volume, unless its backup policy sets one
  * @param volumesAtOncePerNode the limit on concurrent volume backups per node, and separately on scheduled VM backups
- * @param volumeKeepLast the number of successful backups retained per volume
- * @param drillEvery the interval between restore drills, which restore, check and discard one backup of each org
+ * @param volumeKeepLast the number of successful backups retained per volume, unless its backup policy sets one
+ * @param drillEvery the interval between restore drills of each volume, VM and site environment, unless its backup policy sets one
  * @param vmMaxPause the longest time for which a backup pauses a running VM; a backup that needs more fails
  */
 public record BackupSection(
