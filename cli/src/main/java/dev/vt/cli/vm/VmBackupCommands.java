@@ -63,7 +63,7 @@ final class VmBackupCommands {
         return Target.isId(vm)
                 ? vm
                 : session.api().list(ApiClient.path("/v1/vms", "name", vm), "finding VM " + vm).stream()
-                        .map(live -> live.str("id"))
+                        .map(live -> live.as(Named.class).id())
                         .findFirst()
                         .orElse("");
     }
@@ -225,7 +225,7 @@ final class VmBackupCommands {
         /** The server replaces the disks of the backup's own VM, which may have another name today. */
         private void requireOwn(Session session, Doc backup) {
             String named = vmId(session, id);
-            if (!backup.str("vm_id").equals(named)) {
+            if (!backup.as(Origin.class).vmId().equals(named)) {
                 throw new CliException(CliError.usage(
                         "invalid_argument",
                         "backup " + backup.str("id") + " belongs to an earlier VM named " + id
