@@ -68,7 +68,7 @@ function FirstStep({ hasNoNodes }: { hasNoNodes: boolean }) {
       <Empty
         icon="users"
         title="You are not a member of any org"
-        command={['vt', 'members', 'add', caller.email, '--role', 'developer', '--org', 'ORG']}
+        command={['vt', 'orgs', 'members', 'add', caller.email, '--role', 'developer', '--org', 'ORG']}
       >
         Apps belong to an org. Ask one of its admins to add you.
       </Empty>

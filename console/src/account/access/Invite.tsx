@@ -49,7 +49,7 @@ export function InviteUser({ initialOrg }: { initialOrg?: string }) {
               operator && '--operator',
             ]}
           />
-          {org && <Command words={['vt', 'members', 'add', email || 'EMAIL', '--role', role, '--org', org]} />}
+          {org && <Command words={['vt', 'orgs', 'members', 'add', email || 'EMAIL', '--role', role, '--org', org]} />}
         </div>
       )}
       run={async ({ email, display_name, operator, org, role }, key) => {

@@ -14,7 +14,7 @@ export default function Members() {
         variant={caller.operator ? undefined : 'primary'}
         needs="admin"
         fields={{ email: { label: 'Email', type: 'email', required: true, codes: ['name_taken'] }, role: roleField() }}
-        command={({ email, role }) => ['vt', 'members', 'add', email || 'EMAIL', '--role', role, '--org', org]}
+        command={({ email, role }) => ['vt', 'orgs', 'members', 'add', email || 'EMAIL', '--role', role, '--org', org]}
         run={({ email, role }, key) =>
           send('post', '/v1/orgs/{org_id}/members', { org_id }, { body: { email, role: parseRole(role) }, key })
         }
@@ -65,7 +65,7 @@ function MemberActions({ member }: { member: Schema<'Member'> }) {
         title={`Change the role of ${member.email}`}
         needs={needs}
         fields={{ role: roleField(member.role) }}
-        command={({ role }) => ['vt', 'members', 'update', member.email, '--role', role, '--org', org]}
+        command={({ role }) => ['vt', 'orgs', 'members', 'update', member.email, '--role', role, '--org', org]}
         run={({ role }, key) =>
           send('patch', '/v1/orgs/{org_id}/members/{member_id}', path, {
             body: { role: parseRole(role) },
@@ -81,7 +81,7 @@ function MemberActions({ member }: { member: Schema<'Member'> }) {
         description={`The user loses access to ${org} immediately.`}
         needs={needs}
         confirm={member.email}
-        command={() => ['vt', 'members', 'remove', member.email, '--org', org]}
+        command={() => ['vt', 'orgs', 'members', 'remove', member.email, '--org', org]}
         run={(_, key) => send('delete', '/v1/orgs/{org_id}/members/{member_id}', path, { key })}
       />
     </>

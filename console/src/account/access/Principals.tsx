@@ -39,6 +39,7 @@ export default function Principals() {
       fields={{ name: { label: 'Name', required: true, codes: ['name_taken'] }, ...grants.fields() }}
       command={({ name, scopes, resource }) => [
         'vt',
+        'orgs',
         'service-principals',
         'create',
         name || 'NAME',
@@ -87,7 +88,7 @@ export default function Principals() {
           <Empty
             icon="key"
             title="No service principals"
-            command={['vt', 'service-principals', 'create', 'NAME', '--scope', 'deploys:write', '--org', org]}
+            command={['vt', 'orgs', 'service-principals', 'create', 'NAME', '--scope', 'deploys:write', '--org', org]}
           >
             Create one for each pipeline, with only the scopes that it needs.
           </Empty>
@@ -114,6 +115,7 @@ function Actions({ principal, fields }: { principal: Principal; fields: GrantFie
         fields={fields}
         command={({ scopes, resource }) => [
           'vt',
+          'orgs',
           'service-principals',
           'update',
           name,
@@ -142,7 +144,17 @@ function Actions({ principal, fields }: { principal: Principal; fields: GrantFie
             path: '/overlap_seconds',
           },
         }}
-        command={({ hours }) => ['vt', 'service-principals', 'rotate', name, '--overlap', `${hours}h`, '--org', org]}
+        command={({ hours }) => [
+          'vt',
+          'orgs',
+          'service-principals',
+          'rotate',
+          name,
+          '--overlap',
+          `${hours}h`,
+          '--org',
+          org,
+        ]}
         run={({ hours }, key) =>
           send('post', '/v1/orgs/{org_id}/service-principals/{principal_id}/rotate', path, {
             body: { overlap_seconds: Number(hours) * 3600 },
@@ -158,7 +170,7 @@ function Actions({ principal, fields }: { principal: Principal; fields: GrantFie
         description="Its secret and its tokens stop working immediately."
         needs="admin"
         confirm={name}
-        command={() => ['vt', 'service-principals', 'delete', name, '--org', org]}
+        command={() => ['vt', 'orgs', 'service-principals', 'delete', name, '--org', org]}
         run={(_, key) => send('delete', '/v1/orgs/{org_id}/service-principals/{principal_id}', path, { key })}
       />
     </>

@@ -124,6 +124,7 @@ export function Snapshots({ volume }: VolumeProps) {
       fields={{ note: { label: 'Note' }, kept: { label: 'Retain until deleted', type: 'checkbox' } }}
       command={({ note, kept }) => [
         'vt',
+        'volumes',
         'snapshots',
         'create',
         '--volume',
@@ -146,7 +147,7 @@ export function Snapshots({ volume }: VolumeProps) {
       needs="developer"
       description="The volume and its backups are not affected."
       confirm={volume.name}
-      command={() => ['vt', 'snapshots', 'delete', snapshot_id, '--org', org]}
+      command={() => ['vt', 'volumes', 'snapshots', 'delete', snapshot_id, '--org', org]}
       run={(_, key) => send('delete', '/v1/orgs/{org_id}/snapshots/{snapshot_id}', { org_id, snapshot_id }, { key })}
     />
   );

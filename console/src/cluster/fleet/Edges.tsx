@@ -52,7 +52,7 @@ export default function Edges() {
           { header: '', cell: (edge) => <StateActions kind="edges" machine={edge} /> },
         ]}
         empty={
-          <Empty icon="globe" title="No edges" command={['vt', 'tokens', 'create', '--kind', 'edge']}>
+          <Empty icon="globe" title="No edges" command={['vt', 'nodes', 'tokens', 'create', '--kind', 'edge']}>
             Add an edge to make routes reachable.
           </Empty>
         }

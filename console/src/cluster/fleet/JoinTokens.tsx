@@ -47,6 +47,7 @@ export function AddMachine({ kind, disabled }: { kind: MachineKind; disabled?: s
       }}
       command={({ hours, labels }) => [
         'vt',
+        'nodes',
         'tokens',
         'create',
         '--kind',
@@ -122,7 +123,7 @@ export function JoinTokens({ kind }: { kind: MachineKind }) {
                 label="Revoke"
                 title="Revoke join token"
                 description="No machine can enroll with the token afterwards."
-                command={() => ['vt', 'tokens', 'delete', id]}
+                command={() => ['vt', 'nodes', 'tokens', 'revoke', id]}
                 run={(_, key) => send('delete', '/v1/enrollment-tokens/{token_id}', { token_id: id }, { key })}
               />
             ),

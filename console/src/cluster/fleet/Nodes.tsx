@@ -46,7 +46,7 @@ export default function Nodes() {
           { header: 'Heartbeat', cell: (node) => <Time value={node.observed_at} /> },
         ]}
         empty={
-          <Empty icon="node" title="No nodes" command={['vt', 'tokens', 'create', '--kind', 'node']}>
+          <Empty icon="node" title="No nodes" command={['vt', 'nodes', 'tokens', 'create', '--kind', 'node']}>
             Add a node to run apps and VMs.
           </Empty>
         }

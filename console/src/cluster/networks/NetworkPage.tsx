@@ -44,6 +44,7 @@ function Actions({ network }: { network: Network }) {
         fields={networkFields(network)}
         command={(values) => [
           'vt',
+          'vms',
           'networks',
           'update',
           network.name,
@@ -64,7 +65,7 @@ function Actions({ network }: { network: Network }) {
         variant="danger"
         disabled={inUse && 'Remove its VMs first'}
         confirm={network.name}
-        command={() => ['vt', 'networks', 'delete', network.name]}
+        command={() => ['vt', 'vms', 'networks', 'delete', network.name]}
         run={(_, key) => send('delete', '/v1/networks/{network_id}', path, { key })}
         onDone={() => navigate(PARENT.href)}
       />
@@ -91,6 +92,7 @@ function Members({ network }: { network: Network }) {
       }}
       command={({ vm_id, ipv6, ipv4 }) => [
         'vt',
+        'vms',
         'networks',
         'join',
         network.name,
@@ -130,7 +132,7 @@ function Members({ network }: { network: Network }) {
                 title={`Remove ${vm?.name ?? vm_id} from ${network.name}`}
                 description="The VM loses its interface and its addresses in this network."
                 disabled={vm?.status !== 'stopped' && 'Stop the VM first'}
-                command={() => ['vt', 'networks', 'leave', network.name, vm?.name]}
+                command={() => ['vt', 'vms', 'networks', 'leave', network.name, vm?.name]}
                 run={(_, key) =>
                   send('delete', '/v1/networks/{network_id}/vms/{vm_id}', { network_id: network.id, vm_id }, { key })
                 }

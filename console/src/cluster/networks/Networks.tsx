@@ -12,7 +12,7 @@ export default function Networks() {
       variant="primary"
       icon="plus"
       fields={networkFields()}
-      command={(values) => ['vt', 'networks', 'create', values.name || 'NAME', settingFlags(values)]}
+      command={(values) => ['vt', 'vms', 'networks', 'create', values.name || 'NAME', settingFlags(values)]}
       run={(values, key) =>
         send('post', '/v1/networks', {}, { body: { name: values.name, ...changedSettings(values) }, key })
       }
@@ -39,7 +39,7 @@ export default function Networks() {
           { header: 'VMs', sort: ({ vms }) => vms.length, cell: ({ vms }) => vms.length },
         ]}
         empty={
-          <Empty icon="network" title="No networks" command={['vt', 'networks', 'create', 'NAME']}>
+          <Empty icon="network" title="No networks" command={['vt', 'vms', 'networks', 'create', 'NAME']}>
             Create a network, then add stopped VMs to it.
           </Empty>
         }

@@ -35,7 +35,7 @@ export default function Placement() {
             <Empty
               icon="layers"
               title="No policies"
-              command={['vt', 'policies', 'create', 'NAME', '--rule', 'forbid vm_labels role=db']}
+              command={['vt', 'placement', 'policies', 'create', 'NAME', '--rule', 'forbid vm_labels role=db']}
             >
               A policy keeps workloads apart, together, or on nodes with certain labels.
             </Empty>

@@ -59,7 +59,7 @@ function RunPlan({ plan: { moves, free_slots } }: { plan: Plan }) {
       label="Run plan"
       description={`Starts up to ${plural(Math.min(moves.length, free_slots), 'migration')} from the top of the plan. The VMs continue to run. Run the plan again for the rest.`}
       disabled={moves.length === 0 ? 'The plan is empty' : free_slots === 0 && 'Wait for a migration to finish'}
-      command={() => ['vt', 'rebalance', 'run']}
+      command={() => ['vt', 'placement', 'rebalance', 'run']}
       run={(_, key) => send('post', '/v1/rebalance/run', {}, { key })}
     />
   );

@@ -63,6 +63,7 @@ export function CreatePolicy() {
       fields={{ name: { label: 'Name', required: true, codes: ['name_taken'] }, ...policyFields() }}
       command={({ name, strategy, priority, max_per_node, rules }) => [
         'vt',
+        'placement',
         'policies',
         'create',
         name || 'NAME',
@@ -91,6 +92,7 @@ export function PolicyActions({ policy }: { policy: Policy }) {
         fields={policyFields(policy)}
         command={({ strategy, priority, max_per_node, rules }) => [
           'vt',
+          'placement',
           'policies',
           'update',
           policy.name,
@@ -111,7 +113,7 @@ export function PolicyActions({ policy }: { policy: Policy }) {
         title={`Delete ${policy.name}`}
         description="A policy that is in use cannot be deleted."
         confirm={policy.name}
-        command={() => ['vt', 'policies', 'delete', policy.name]}
+        command={() => ['vt', 'placement', 'policies', 'delete', policy.name]}
         run={(_, key) => send('delete', '/v1/placement-policies/{placement_policy_id}', path, { key })}
       />
     </>

@@ -74,6 +74,7 @@ function OrphanActions({ orphan: { id, kind, reason, name, resource_id } }: { or
         }}
         command={(values) => [
           'vt',
+          'cluster',
           'orphans',
           'adopt',
           id,
@@ -91,7 +92,7 @@ function OrphanActions({ orphan: { id, kind, reason, name, resource_id } }: { or
         title={`Delete ${label}`}
         description={`The node stops it and deletes its data permanently.${reason === 'moved' ? ' This may be the only current copy.' : ''}`}
         confirm={label}
-        command={() => ['vt', 'orphans', 'delete', id]}
+        command={() => ['vt', 'cluster', 'orphans', 'delete', id]}
         run={(_, key) => send('delete', '/v1/orphans/{orphan_id}', path, { key })}
       />
     </>

@@ -51,7 +51,7 @@ function DiskTable({ rows, vm }: { rows: Loadable<Schema<'Disk'>[]>; vm?: Vm }) 
         vm ? (
           <Empty icon="disk" title="No data disks are attached" />
         ) : (
-          <Empty icon="disk" title="No disks" command={['vt', 'disks', 'create', 'NAME', '--size', '20Gi']}>
+          <Empty icon="disk" title="No disks" command={['vt', 'vms', 'disks', 'create', 'NAME', '--size', '20Gi']}>
             Create a disk to store data apart from the root disk of a VM.
           </Empty>
         )

@@ -75,7 +75,7 @@ export default function Pools() {
           </Empty>
         }
       />
-      <Command words={['vt', 'pools', 'list']} />
+      <Command words={['vt', 'nodes', 'pools', 'list']} />
     </Page>
   );
 }

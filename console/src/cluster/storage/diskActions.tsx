@@ -28,6 +28,7 @@ export function CreateDisk({ primary }: { primary?: boolean }) {
       }}
       command={({ name, size, node_id, pool }) => [
         'vt',
+        'vms',
         'disks',
         'create',
         name || 'NAME',
@@ -52,7 +53,7 @@ export function AttachToVm({ vm, disks }: { vm: Vm; disks: Disk[] }) {
       label="Attach disk"
       disabled={obstacle(vm, 'change_disks') ?? (candidates.length === 0 && 'No disk is available for this VM')}
       fields={{ disk_id: choiceField('Disk', candidates) }}
-      command={({ disk_id }) => ['vt', 'disks', 'attach', nameOf(candidates, disk_id), '--vm', vm.name]}
+      command={({ disk_id }) => ['vt', 'vms', 'disks', 'attach', nameOf(candidates, disk_id), '--vm', vm.name]}
       run={(path, key) => send('post', '/v1/disks/{disk_id}/attach', path, { body: { vm_id: vm.id }, key })}
     />
   );
@@ -74,7 +75,7 @@ export function DiskActions({ disk }: { disk: Disk }) {
           title={`Detach ${disk.name}`}
           description="The disk retains its data."
           disabled={busy}
-          command={() => ['vt', 'disks', 'detach', disk.name]}
+          command={() => ['vt', 'vms', 'disks', 'detach', disk.name]}
           run={(_, key) => send('post', '/v1/disks/{disk_id}/detach', path, { key })}
         />
       ) : (
@@ -84,7 +85,7 @@ export function DiskActions({ disk }: { disk: Disk }) {
           title={`Attach ${disk.name}`}
           disabled={lost || (candidates.length === 0 && `No VM is stopped${disk.has_data ? ' on its node' : ''}`)}
           fields={{ vm_id: { ...choiceField('VM', candidates), hint: 'Only stopped VMs are listed.' } }}
-          command={({ vm_id }) => ['vt', 'disks', 'attach', disk.name, '--vm', nameOf(candidates, vm_id)]}
+          command={({ vm_id }) => ['vt', 'vms', 'disks', 'attach', disk.name, '--vm', nameOf(candidates, vm_id)]}
           run={(body, key) => send('post', '/v1/disks/{disk_id}/attach', path, { body, key })}
         />
       )}
@@ -95,7 +96,7 @@ export function DiskActions({ disk }: { disk: Disk }) {
         description={`The disk has ${formatBytes(disk.size_bytes)} and cannot shrink. Resize its file system in the VM afterwards.`}
         disabled={lost || busy}
         fields={{ size: { ...SIZE_FIELD, initial: sizeText(disk.size_bytes) } }}
-        command={({ size }) => ['vt', 'disks', 'grow', disk.name, '--size', size || 'SIZE']}
+        command={({ size }) => ['vt', 'vms', 'disks', 'resize', disk.name, '--size', size || 'SIZE']}
         run={({ size }, key) =>
           send('post', '/v1/disks/{disk_id}/grow', path, { body: { size_bytes: parseBytes('/size_bytes', size) }, key })
         }
@@ -107,7 +108,7 @@ export function DiskActions({ disk }: { disk: Disk }) {
         description="Its data is deleted permanently."
         disabled={disk.vm_id !== undefined && 'Detach the disk first'}
         confirm={disk.name}
-        command={() => ['vt', 'disks', 'delete', disk.name]}
+        command={() => ['vt', 'vms', 'disks', 'delete', disk.name]}
         run={(_, key) => send('delete', '/v1/disks/{disk_id}', path, { key })}
       />
     </>

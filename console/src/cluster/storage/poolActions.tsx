@@ -26,6 +26,7 @@ export function CreatePool() {
       }}
       command={(values) => [
         'vt',
+        'nodes',
         'pools',
         'create',
         values.name || 'NAME',
@@ -57,6 +58,7 @@ export function PoolActions({ pool }: { pool: Schema<'StoragePool'> }) {
         }}
         command={(values) => [
           'vt',
+          'nodes',
           'pools',
           'update',
           name,
@@ -73,7 +75,7 @@ export function PoolActions({ pool }: { pool: Schema<'StoragePool'> }) {
         description="Its directory stays on the node."
         disabled={pool.path ? inUse && 'The pool is not empty' : "The agent's configuration defines this pool"}
         confirm={name}
-        command={() => ['vt', 'pools', 'delete', name, '--node', node_name]}
+        command={() => ['vt', 'nodes', 'pools', 'delete', name, '--node', node_name]}
         run={(_, key) => send('delete', '/v1/pools/{pool_id}', path, { key })}
       />
     </>

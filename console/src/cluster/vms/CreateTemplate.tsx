@@ -21,6 +21,7 @@ export function CreateTemplate({ vms, primary }: { vms: Vm[]; primary?: boolean 
       }}
       command={({ name, vm_id }) => [
         'vt',
+        'vms',
         'templates',
         'create',
         name || 'NAME',

@@ -11,7 +11,7 @@ export function CancelOperation({ id, kind }: { id: string; kind: string }) {
       danger
       label="Cancel operation"
       description={`Stops the ${kind} operation and discards its partial result.`}
-      command={() => ['vt', 'operations', 'cancel', id]}
+      command={() => ['vt', 'vms', 'operations', 'cancel', id]}
       run={(_, key) => send('post', '/v1/operations/{operation_id}/cancel', { operation_id: id }, { key })}
     />
   );

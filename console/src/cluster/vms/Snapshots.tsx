@@ -11,7 +11,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
       description="A running VM is paused briefly."
       disabled={obstacle(vm, 'snapshot')}
       fields={{ note: { label: 'Note' } }}
-      command={({ note }) => ['vt', 'vms', 'snapshot', vm.name, note && ['--note', note]]}
+      command={({ note }) => ['vt', 'vms', 'snapshots', 'create', vm.name, note && ['--note', note]]}
       run={({ note }, key) => send('post', '/v1/vms/{vm_id}/snapshots', path, { body: { note: note || null }, key })}
     />
   );
@@ -40,7 +40,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
                       description="Replaces the disk with this snapshot. Everything written since then is lost."
                       disabled={obstacle(vm, 'revert')}
                       confirm={vm.name}
-                      command={() => ['vt', 'vms', 'revert', vm.name, '--to', id]}
+                      command={() => ['vt', 'vms', 'snapshots', 'revert', vm.name, '--to', id]}
                       run={(_, key) => send('post', '/v1/vms/{vm_id}/revert', path, { body: { snapshot_id: id }, key })}
                     />
                     <CloneVm vm={vm} snapshotId={id} />
@@ -52,7 +52,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
                   title="Delete snapshot"
                   disabled={status === 'running' && 'The snapshot is being created'}
                   confirm={vm.name}
-                  command={() => ['vt', 'vms', 'delete-snapshot', vm.name, id]}
+                  command={() => ['vt', 'vms', 'snapshots', 'delete', vm.name, id]}
                   run={(_, key) =>
                     send('delete', '/v1/vms/{vm_id}/snapshots/{snapshot_id}', { ...path, snapshot_id: id }, { key })
                   }

@@ -45,7 +45,11 @@ export default function Templates() {
           { header: '', cell: (template) => <TemplateActions template={template} /> },
         ]}
         empty={
-          <Empty icon="copy" title="No templates" command={['vt', 'templates', 'create', 'NAME', '--from', 'VM']}>
+          <Empty
+            icon="copy"
+            title="No templates"
+            command={['vt', 'vms', 'templates', 'create', 'NAME', '--from', 'VM']}
+          >
             Set up a VM, then create a template from it.
           </Empty>
         }
@@ -65,7 +69,7 @@ function TemplateActions({ template }: { template: Schema<'Template'> }) {
         title={`Edit ${template.name}`}
         submitLabel="Save"
         fields={metadataFields(template)}
-        command={(values) => ['vt', 'templates', 'update', template.name, metadataFlags(template, values)]}
+        command={(values) => ['vt', 'vms', 'templates', 'update', template.name, metadataFlags(template, values)]}
         run={(values, key) =>
           send('patch', '/v1/templates/{template_id}', path, { body: metadataPatch(template, values), key })
         }
@@ -77,7 +81,7 @@ function TemplateActions({ template }: { template: Schema<'Template'> }) {
         description="VMs that were created from the template are not affected."
         disabled={protection(template)}
         confirm={template.name}
-        command={() => ['vt', 'templates', 'delete', template.name]}
+        command={() => ['vt', 'vms', 'templates', 'delete', template.name]}
         run={(_, key) => send('delete', '/v1/templates/{template_id}', path, { key })}
       />
     </>

@@ -37,7 +37,8 @@ export function Updates({ env }: EnvProps) {
         return [
           'vt',
           'sites',
-          'update',
+          'updates',
+          'apply',
           envLabel(env),
           core && '--core',
           plugins.map((name) => ['--plugin', name]),

@@ -69,7 +69,7 @@ function Actions({ host }: Props) {
         variant="danger"
         needs="admin"
         confirm={host.name}
-        command={() => ['vt', 'site-hosts', 'delete', target]}
+        command={() => ['vt', 'sites', 'hosts', 'remove', target]}
         run={(_, key) => send('delete', HOST, path, { key })}
         onDone={() => navigate(orgHref(org, '/site-hosts'))}
       />
@@ -79,7 +79,7 @@ function Actions({ host }: Props) {
         submitLabel="Save"
         needs="admin"
         fields={endpointFields(host)}
-        command={(values) => ['vt', 'site-hosts', 'update', target, endpointFlags(values)]}
+        command={(values) => ['vt', 'sites', 'hosts', 'update', target, endpointFlags(values)]}
         run={(values, key) => send('patch', HOST, path, { body: endpointBody(values), key })}
       />
       <Action
@@ -96,7 +96,14 @@ function Actions({ host }: Props) {
             hidden: !host.findings.some(({ code }) => code === 'host_key_changed'),
           },
         }}
-        command={({ accept_host_key: key }) => ['vt', 'site-hosts', 'check', target, key && ['--accept-host-key', key]]}
+        command={({ accept_host_key: key }) => [
+          'vt',
+          'sites',
+          'hosts',
+          'check',
+          target,
+          key && ['--accept-host-key', key],
+        ]}
         run={({ accept_host_key }, key) =>
           send('post', `${HOST}/check`, path, { body: { accept_host_key: optional(accept_host_key) }, key })
         }
@@ -107,7 +114,7 @@ function Actions({ host }: Props) {
         description="Installs and configures nginx, PHP, MariaDB, Redis and a firewall, and disables SSH passwords. A second run changes nothing."
         variant="primary"
         needs="admin"
-        command={() => ['vt', 'site-hosts', 'provision', host.name]}
+        command={() => ['vt', 'sites', 'hosts', 'provision', host.name]}
         run={(_, key) => send('post', `${HOST}/provision`, path, { body: {}, key })}
       />
     </>

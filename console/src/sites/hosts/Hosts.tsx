@@ -16,7 +16,16 @@ export default function Hosts() {
       needs="admin"
       description="vt creates an SSH key for the host. The next page shows how to install it."
       fields={{ name: { label: 'Name', required: true, codes: ['name_taken'] }, ...endpointFields() }}
-      command={(values) => ['vt', 'site-hosts', 'add', values.name || 'NAME', endpointFlags(values), '--org', org.name]}
+      command={(values) => [
+        'vt',
+        'sites',
+        'hosts',
+        'add',
+        values.name || 'NAME',
+        endpointFlags(values),
+        '--org',
+        org.name,
+      ]}
       run={(values, key) => {
         const body = { name: values.name, ...endpointBody(values) };
         return send('post', '/v1/orgs/{org_id}/site-hosts', { org_id: org.org_id }, { body, key });

@@ -63,7 +63,7 @@ function Details({ job }: { job: Job }) {
             needs="developer"
             danger
             disabled={job.cancel_requested && 'The job is stopping'}
-            command={() => ['vt', 'jobs', 'cancel', job.id, '--org', org.name]}
+            command={() => ['vt', 'sites', 'jobs', 'cancel', job.id, '--org', org.name]}
             run={(_, key) => send('post', `${JOB}/cancel`, pathOf(job), { body: {}, key })}
           />
         )
