@@ -100,7 +100,7 @@ public final class BackupPolicyFeature implements Feature {
 
     @Override
     public List<Projection> coreProjections() {
-        return List.of(new StoredPolicies.View(), new StoredDrills.View());
+        return List.of(new StoredPolicies.PolicyProjection(), new StoredDrills.DrillProjection());
     }
 
     @Override

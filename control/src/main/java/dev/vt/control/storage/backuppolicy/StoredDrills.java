@@ -63,8 +63,8 @@ public final class StoredDrills {
             .indexedBy("subject_id, id");
 
     /** Maintains the core view {@code backup_drills}. A deleted drill has no row. */
-    static final class View extends TableProjection {
-        View() {
+    static final class DrillProjection extends TableProjection {
+        DrillProjection() {
             super(TABLE, "backup_drill");
         }
 

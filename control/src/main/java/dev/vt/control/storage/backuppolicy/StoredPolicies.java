@@ -39,8 +39,8 @@ public final class StoredPolicies {
             .indexedBy("subject_id");
 
     /** Maintains the core view {@code backup_policies}. */
-    static final class View extends TableProjection {
-        View() {
+    static final class PolicyProjection extends TableProjection {
+        PolicyProjection() {
             super(TABLE, "backup_policy");
         }
 

@@ -228,7 +228,11 @@ class ConfigHandlersTest {
         assertThat(status.path("revision").asInt()).isEqualTo(1);
         assertThat(status.path("components"))
                 .noneMatch(each -> each.path("lags").asBoolean());
-        assertThat(operator.get("/v1/orgs?limit=61").code()).isEqualTo("invalid_argument");
+        assertThat(operator.get("/v1/capabilities")
+                        .json()
+                        .at("/limits/page_items")
+                        .asInt())
+                .isEqualTo(60);
     }
 
     @Test
