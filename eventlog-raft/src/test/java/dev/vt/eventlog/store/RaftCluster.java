@@ -1,6 +1,5 @@
 package dev.vt.eventlog.store;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.vt.eventlog.AppendResult;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
@@ -27,6 +26,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
