@@ -20,8 +20,10 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <!-- Only tests name its types. The scope test would remove it from the program. -->
+    <!-- Only tests name their types. The scope test would remove them from the program. -->
     <dependency><groupId>dev.vt</groupId><artifactId>telemetry</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>scheduler</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
   </dependencies>
 
