@@ -48,6 +48,9 @@ if [ "$(id -u)" != 0 ] && [ "$selection" != fast ] && [ "$selection" != lint ]; 
   exec sudo -E "$0" "$@"
 fi
 need_packages build run test python
+# The roles of a journey run for minutes, in which the optimizing compiler costs more than it saves. It gets only the hottest code.
+export VT_JAVA_OPTIONS=${VT_JAVA_OPTIONS--XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=20000 -XX:Tier4CompileThreshold=400000 \
+  -XX:Tier4BackEdgeThreshold=400000 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining}
 
 # Two modules at a time, for most tests wait more than they compute; how many JVMs a module's tests have, its pom.xml says.
 stage_fast() {
