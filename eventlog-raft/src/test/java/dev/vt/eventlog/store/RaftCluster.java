@@ -45,7 +45,7 @@ final class RaftCluster implements LogSetup.Running {
     /** Small, so that views are digested in every test. */
     static final long DIGEST_EVENTS = 20;
 
-    private static final Duration ELECTION = Duration.ofMillis(500);
+    static final Duration ELECTION = Duration.ofMillis(500);
 
     /** One peer; stopped and started by the test. */
     final class Server {

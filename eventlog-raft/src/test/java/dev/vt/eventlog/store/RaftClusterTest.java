@@ -446,6 +446,31 @@ class RaftClusterTest {
         allEqual();
     }
 
+    @Test
+    void aDemotedVoterOutlivesAnElectionTimeoutAndCanLeadAgain() throws InterruptedException {
+        start(3, 10_000, Step.Probe.NONE);
+        RaftMembership membership = cluster().lead("srv_1").engine().membership();
+        membership.demote(membership.current(), "srv_3", LIMIT);
+        append(0, 2);
+        allEqual();
+
+        cluster().server("srv_2").stop();
+        cluster().server("srv_1").stop();
+        RaftCluster.Server demoted = cluster().server("srv_3");
+        // The absence of an election can only be observed by waiting for several timeouts.
+        Thread.sleep(RaftCluster.ELECTION.multipliedBy(6));
+        assertThat(demoted.engine().failure()).isEmpty();
+
+        cluster().server("srv_1").start(Step.Probe.NONE);
+        cluster().server("srv_2").start(Step.Probe.NONE);
+        append(2, 4);
+        membership = cluster().leadingServer().engine().membership();
+        membership.promote(membership.current(), "srv_3", LIMIT);
+        cluster().lead("srv_3");
+        append(4, 6);
+        allEqual();
+    }
+
     /** A result may be reported before the commit, but a later read on the same server sees the write (ADR 61). */
     @Test
     void anAcknowledgedWriteIsReadableImmediately() {

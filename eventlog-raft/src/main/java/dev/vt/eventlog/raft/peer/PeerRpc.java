@@ -49,11 +49,12 @@ final class PeerRpc implements RaftServerRpc {
         this.sockets = sockets;
         TimeDuration timeout = RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties());
         this.responseTimeout = Duration.ofMillis(timeout.toLong(TimeUnit.MILLISECONDS));
+        DemotedVoters demoted = new DemotedVoters(server);
         try {
             this.listener = new PeerListener(
                     sockets,
                     address,
-                    (call, request) -> call.on(server, request),
+                    (call, request) -> call.on(server, request).thenCompose(demoted::beforeSending),
                     new DeadLeaderDetector(server, this::peer)::suspect);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen for other servers on " + address, e);
