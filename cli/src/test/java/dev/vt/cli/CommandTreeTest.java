@@ -37,14 +37,10 @@ class CommandTreeTest {
     @TempDir
     Path home;
 
-    private static CommandLine tree() {
-        return CommandTree.full();
-    }
-
     /** Maps each command path to the command's own flags. */
     private static Map<String, Set<String>> commands() {
         Map<String, Set<String>> found = new TreeMap<>();
-        collect(tree(), "", found);
+        collect(Commands.TREE, "", found);
         return found;
     }
 
@@ -266,7 +262,7 @@ class CommandTreeTest {
 
     @Test
     void everyCommandAndFlagHasADescription() {
-        check(tree(), "vt");
+        check(Commands.TREE, "vt");
     }
 
     private static void check(CommandLine command, String words) {

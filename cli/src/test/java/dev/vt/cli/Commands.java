@@ -7,7 +7,10 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Enumerates the command tree for tests that check a rule on every command. */
 final class Commands {
-    private static final List<CommandSpec> ALL = below(CommandTree.full()).toList();
+    /** Shared, because it takes seconds to build. Tests must not parse with it, which changes its commands. */
+    static final CommandLine TREE = CommandTree.full();
+
+    private static final List<CommandSpec> ALL = below(TREE).toList();
 
     private Commands() {}
 

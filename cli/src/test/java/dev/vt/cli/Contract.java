@@ -34,7 +34,10 @@ final class Contract {
     private static final Contract LOADED = new Contract();
 
     private final Map<String, Object> document = new LinkedHashMap<>();
-    private final SchemaRegistry registry;
+    /** Loaded once: the registry would parse and retain a copy of the document for each pointer. */
+    private final Schema root;
+
+    private final Map<String, String> operations = new ConcurrentHashMap<>();
     private final Map<String, Schema> schemas = new ConcurrentHashMap<>();
 
     private Contract() {
@@ -48,8 +51,9 @@ final class Contract {
         }
         close(document);
         String text = JsonWriter.line(document);
-        registry = SchemaRegistry.withDefaultDialect(
-                SpecificationVersion.DRAFT_2020_12, builder -> builder.schemas(Map.of(ID, text)));
+        root = SchemaRegistry.withDefaultDialect(
+                        SpecificationVersion.DRAFT_2020_12, builder -> builder.schemas(Map.of(ID, text)))
+                .getSchema(SchemaLocation.of(ID));
     }
 
     static Contract get() {
@@ -108,6 +112,10 @@ final class Contract {
     }
 
     private String operation(String call) {
+        return operations.computeIfAbsent(call, this::findOperation);
+    }
+
+    private String findOperation(String call) {
         String method = call.substring(0, call.indexOf(' '));
         String path = call.substring(call.indexOf(' ') + 1);
         String template = map(document.get("paths")).keySet().stream()
@@ -140,7 +148,7 @@ final class Contract {
     }
 
     private void validate(String pointer, String body, String what) {
-        Schema schema = schemas.computeIfAbsent(pointer, p -> registry.getSchema(SchemaLocation.of(ID + "#" + p)));
+        Schema schema = schemas.computeIfAbsent(pointer, p -> root.getSubSchema(SchemaLocation.Fragment.of(p)));
         List<Error> errors = schema.validate(body, InputFormat.JSON);
         assertThat(errors).as("%s does not fit %s: %s", what, pointer, body).isEmpty();
     }

@@ -92,12 +92,16 @@ class FlagEffectTest {
     /** The fields that are read by the methods and lambdas reachable from one command's {@code run}. */
     private static final class Reach {
         private final String command;
+        private final List<String> commandTypes;
         private final Set<String> visited = new HashSet<>();
         private final Set<String> fields = new HashSet<>();
         private final Deque<MethodModel> pending = new ArrayDeque<>();
 
         Reach(Class<?> type) {
             command = Bytecode.internalName(type);
+            commandTypes = hierarchy(command)
+                    .map(each -> each.thisClass().asInternalName())
+                    .toList();
             visit(command, "run", RUN);
             while (!pending.isEmpty()) {
                 Bytecode.instructions(pending.remove()).forEach(this::follow);
@@ -131,8 +135,7 @@ class FlagEffectTest {
         /** A call on a superclass of the command also reaches the command's override. */
         private void call(String owner, String name, String descriptor) {
             visit(owner, name, descriptor);
-            if (hierarchy(command)
-                    .anyMatch(type -> type.thisClass().asInternalName().equals(owner))) {
+            if (commandTypes.contains(owner)) {
                 visit(command, name, descriptor);
             }
         }

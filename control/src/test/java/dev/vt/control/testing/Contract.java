@@ -53,7 +53,8 @@ public final class Contract {
         return made;
     }
 
-    private record Compiled(JsonNode document, SchemaRegistry registry, Map<String, Schema> schemas) {
+    /** @param root loaded once: the registry would parse and retain a copy of the document for each pointer */
+    private record Compiled(JsonNode document, Schema root, Map<String, Schema> schemas) {
         static Compiled of(ObjectNode openApi) {
             ObjectNode closed = openApi.deepCopy();
             close(closed.path("paths"));
@@ -61,13 +62,14 @@ public final class Contract {
             return new Compiled(
                     closed,
                     SchemaRegistry.withDefaultDialect(
-                            SpecificationVersion.DRAFT_2020_12,
-                            builder -> builder.schemas(Map.of(ID, closed.toString()))),
+                                    SpecificationVersion.DRAFT_2020_12,
+                                    builder -> builder.schemas(Map.of(ID, closed.toString())))
+                            .getSchema(SchemaLocation.of(ID)),
                     new ConcurrentHashMap<>());
         }
 
         Schema schema(String pointer) {
-            return schemas.computeIfAbsent(pointer, p -> registry.getSchema(SchemaLocation.of(ID + "#" + p)));
+            return schemas.computeIfAbsent(pointer, p -> root.getSubSchema(SchemaLocation.Fragment.of(p)));
         }
     }
 

@@ -62,13 +62,15 @@ final class GuestVm implements AutoCloseable {
         run(directory, "mke2fs", "-q", "-t", "ext4", "-U", VOLUME_UUID, volume.toString());
         Path bundle = KernelBundles.find();
         String line = "console=ttyS0 quiet panic=-1 reboot=t mitigations=off 8250.nr_uarts=1 random.trust_cpu=on"
-                + " cryptomgr.notests nokaslr no_timer_check tsc=reliable tsc_early_khz="
+                + " init_on_alloc=0 cryptomgr.notests nokaslr no_timer_check tsc=reliable tsc_early_khz="
                 + TscFrequency.detectKhz().orElseThrow() + " vt.id=" + InitProcess.INSTANCE + " vt.boot="
                 + InitProcess.BOOT
                 + " vt.ctl=virtio";
         List<String> command =
                 new ArrayList<>(List.of("qemu-system-x86_64", "-M", "microvm,pic=off,pit=off,rtc=on,acpi=on"));
-        command.addAll(List.of("-accel", "tcg", "-cpu", "max", "-m", "192", "-nodefaults", "-no-user-config"));
+        // With ERMS the emulator copies and clears memory byte by byte, and filling the guest takes three times its
+        // boot.
+        command.addAll(List.of("-accel", "tcg", "-cpu", "max,erms=off", "-m", "192", "-nodefaults", "-no-user-config"));
         command.addAll(List.of("-no-reboot", "-display", "none", "-serial", "file:" + directory.resolve("console")));
         command.addAll(List.of("-kernel", bundle.resolve("vmlinux").toString()));
         command.addAll(List.of("-initrd", bundle.resolve("initramfs.cpio.zst").toString(), "-append", line));
