@@ -29,7 +29,7 @@ source e2e/failover/faults.sh
 source e2e/failover/disaster.sh
 source e2e/failover/backups.sh
 
-all_steps() { printf '%s\n' up site workloads disks node_killed node_returns node_cut_off drain_and_leader_killed false_alarms servers_destroyed restored_data summary; }
+all_steps() { printf '%s\n' up site workloads disks node_killed node_returns node_cut_off drain_and_leader_killed false_alarms servers_destroyed restored_data backups summary; }
 
 step_summary() {
   expect_no_violation

@@ -1,5 +1,4 @@
 # A step of e2e/failover.sh: a volume, a VM and a site are backed up, drilled and restored with the same commands.
-# It is not in all_steps. Run it with: e2e/failover.sh up site workloads backups
 # shellcheck shell=bash disable=SC2154 # e2e/failover.sh sets the variables
 
 # back_up_and_drill TYPE NAME
@@ -16,12 +15,24 @@ back_up_and_drill() {
 no_drill_remains() { ! { operator vms list && operator volumes list; } | grep -q drill-; }
 volume_has_backup() { operator volumes backups policy "$1" --json | jq -e .item.last_backup >/dev/null; }
 
+blog_field() { operator sites get blog --json | jq -r ".item | $1"; }
+# The query bypasses the page cache.
+blog_page() { on "$client_host" curl -sSf --max-time 60 --connect-to "::192.0.2.$site_host:" "$(blog_field .url)/?n=$RANDOM"; }
+
+set_blog_title() {
+  local database
+  database=$(sitehost_exec "$site_host" getent passwd | grep -F "/$(operator sites envs list blog --json |
+    jq -r '.items[] | select(.name == "production") | .id')/" | cut -d: -f1)
+  sitehost_exec "$site_host" mariadb "$database" -e "UPDATE wp_options SET option_value = '$1' WHERE option_name = 'blogname'"
+  expect_within 30 prints "<title>$1" blog_page
+}
+
 step_backups() {
   local vm=${ha_vms[0]}
   show 0 volumes create archive --size 1Gi --wait
   # The first scheduled backup starts immediately, and a volume takes one snapshot at a time.
   expect_within 180 volume_has_backup archive
-  expect_exit 0 operator sites wp blog -- option update blogdescription before
+  set_blog_title before-backup
   back_up_and_drill volumes archive
   back_up_and_drill vms "$vm"
   back_up_and_drill sites blog
@@ -31,9 +42,9 @@ step_backups() {
   show 0 volumes backups restore archive --as archive-restored --wait
   show 0 vms backups restore "$vm" --as db-restored --start --wait
   expect_within 120 prints "^data of $vm" in_vm db-restored 'cat /srv/mine'
-  expect_exit 0 operator sites wp blog -- option update blogdescription after
+  set_blog_title after-backup
   show 0 sites backups restore blog --yes --wait
-  expect_within 30 prints '^before' operator sites wp blog -- option get blogdescription
+  expect_within 30 prints '<title>before-backup' blog_page
 
   expect_exit 0 operator vms delete db-restored --force --yes
   expect_exit 0 operator volumes delete archive-restored --yes

@@ -59,12 +59,7 @@ api() {
 
 # until_true WHAT COMMAND...: tries for five minutes, or as many seconds as VT_E2E_PATIENCE says.
 until_true() {
-  local what=$1 deadline=$((SECONDS + ${VT_E2E_PATIENCE:-300}))
-  shift
-  until "$@" >/dev/null 2>&1; do
-    [ $SECONDS -lt $deadline ] || die "waited in vain until $what"
-    sleep 0.2
-  done
+  await "${VT_E2E_PATIENCE:-300}" "${@:2}" >/dev/null 2>&1 || die "waited in vain until $1"
 }
 voters() { [ "$(api "$1" GET /v1/servers | jq '[.items[] | select(.member == "voter")] | length')" = "$2" ]; }
 org() { api "$1" POST /v1/orgs "{\"name\": \"$2\"}"; }
