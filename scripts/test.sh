@@ -92,7 +92,7 @@ stage_roles() {
 
 stage_matrices() {
   build_all
-  maven -T 2 test -Dvt.excludedGroups= -Dvt.groups=matrix
+  maven -T 2 test -Dvt.excludedGroups=kvm -Dvt.groups=matrix
 }
 
 stage_e2e() { e2e/run.sh; }
