@@ -43,7 +43,8 @@ class SecretsInCodeTest {
             "dev/vt/control/apps/secret/SecretHandlers", "shows a generated value once",
             "dev/vt/control/compute/exec/ArgvRedaction", "takes them out of commands",
             "dev/vt/control/compute/SecretFileDelivery", "hands them to the node that has the instance",
-            "dev/vt/control/storage/job/BackupStores", "hands a store's credentials to the node that has the job",
+            "dev/vt/control/storage/volumebackup/BackupStores",
+                    "hands a store's credentials to the node that has the job",
             "dev/vt/cli/secret/SecretsFile", "sends what a person imports"));
 
     private static Map<String, ClassModel> classes(String... modules) throws IOException {

@@ -15,17 +15,17 @@ import dev.vt.control.compute.ha.FenceHook;
 import dev.vt.control.compute.ha.HaGauges;
 import dev.vt.control.compute.ha.HaReconciler;
 import dev.vt.control.compute.ha.HaStatuses;
+import dev.vt.control.compute.instance.DeployLookup;
+import dev.vt.control.compute.instance.InstanceGauges;
+import dev.vt.control.compute.instance.Instances;
+import dev.vt.control.compute.instance.NodePlans;
+import dev.vt.control.compute.instance.VolumeLookup;
+import dev.vt.control.compute.instance.report.StatusReports;
 import dev.vt.control.compute.log.LogFeature;
 import dev.vt.control.compute.log.LogForwarding;
 import dev.vt.control.compute.log.LogGauges;
 import dev.vt.control.compute.log.LogQueries;
-import dev.vt.control.compute.placement.InstanceGauges;
-import dev.vt.control.compute.placement.Instances;
-import dev.vt.control.compute.placement.NodePlans;
 import dev.vt.control.compute.placement.PlacementFeature;
-import dev.vt.control.compute.placement.StatusReports;
-import dev.vt.control.compute.placement.TaskCommands;
-import dev.vt.control.compute.placement.VolumeLookup;
 import dev.vt.control.compute.policy.PolicyFeature;
 import dev.vt.control.compute.relocation.RelocationFeature;
 import dev.vt.control.compute.task.TaskFeature;
@@ -34,18 +34,19 @@ import dev.vt.control.compute.task.Tasks;
 import dev.vt.control.compute.usage.UsageFeature;
 import dev.vt.control.compute.vm.PlacementVms;
 import dev.vt.control.compute.vm.VmBackupLookup;
-import dev.vt.control.compute.vm.VmFeature;
 import dev.vt.control.compute.vm.VmGauges;
-import dev.vt.control.compute.vm.VmLocation;
-import dev.vt.control.compute.vm.VmMoves;
 import dev.vt.control.compute.vm.VmOperations;
 import dev.vt.control.compute.vm.VmReports;
 import dev.vt.control.compute.vm.VmRestores;
-import dev.vt.control.compute.vm.VmStatus;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vm.VmsOfNode;
+import dev.vt.control.compute.vm.api.VmFeature;
+import dev.vt.control.compute.vm.scheduling.VmMoves;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.DiskSpace;
 import dev.vt.control.compute.vmnetwork.NetworkFeature;
+import dev.vt.control.compute.workload.TaskCommands;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.http.OrgScope;
@@ -82,6 +83,7 @@ public final class ComputeDomain {
     public final Vms vms;
     public final VmRestores vmRestores;
     private final VmBackupLookup vmBackups;
+    private final DeployLookup deploys;
     private final VmOperations vmOperations;
     private final FenceHook fenceHook;
     private final HaStatuses haStatuses;
@@ -99,7 +101,9 @@ public final class ComputeDomain {
             VolumeLookup volumes,
             DiskSpace diskSpace,
             FenceHook fenceHook,
-            VmBackupLookup vmBackups) {
+            VmBackupLookup vmBackups,
+            DeployLookup deploys) {
+        this.deploys = deploys;
         this.vmBackups = vmBackups;
         this.cluster = cluster;
         this.peers = peers;
@@ -121,6 +125,7 @@ public final class ComputeDomain {
                 taskCommands,
                 volumes,
                 new PlacementVms(),
+                deploys,
                 fleet.heartbeats,
                 fleet.conditions,
                 cluster.config,
@@ -241,7 +246,12 @@ public final class ComputeDomain {
         return new TransportDomain.ComputeSources(
                 new NodeAssignments(plans, apps.envs, forwarding, context.state()),
                 new StatusReports(
-                        instances, peers.role()::executes, cluster.metrics, cluster.telemetry, context.clock()),
+                        instances,
+                        deploys,
+                        peers.role()::executes,
+                        cluster.metrics,
+                        cluster.telemetry,
+                        context.clock()),
                 nodeVms,
                 vmReports,
                 new SecretFileDelivery(instances, apps.secretDelivery, forwarding, context.system(), cluster.metrics),

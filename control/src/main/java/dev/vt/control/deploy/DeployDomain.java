@@ -3,8 +3,12 @@ package dev.vt.control.deploy;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.compute.instance.DeployLookup;
+import dev.vt.control.compute.policy.SchedulerSettings;
 import dev.vt.control.deploy.imageretention.ImageRetention;
 import dev.vt.control.deploy.launch.LaunchFeature;
+import dev.vt.control.deploy.progress.OpenDeploys;
+import dev.vt.control.deploy.rollout.DeployFeasibility;
 import dev.vt.control.deploy.rollout.DeployFeature;
 import dev.vt.control.deploy.rollout.DeployGauges;
 import dev.vt.control.deploy.rollout.DeployTelemetry;
@@ -18,6 +22,10 @@ import java.util.List;
 /** Wires the deploy domain. */
 public final class DeployDomain {
     private DeployDomain() {}
+
+    public static DeployLookup deployLookup() {
+        return new OpenDeploys();
+    }
 
     public static List<Feature> features(
             ClusterDomain cluster,
@@ -46,7 +54,8 @@ public final class DeployDomain {
                         network.routes,
                         apps.secrets,
                         storage.volumes,
-                        compute.placement.feasibility(),
+                        new DeployFeasibility(
+                                context.state(), compute.placement.snapshots(), new SchedulerSettings(cluster.config)),
                         compute.placement.statuses(),
                         compute.tasks,
                         apps.images,

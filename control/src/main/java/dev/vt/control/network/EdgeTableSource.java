@@ -3,7 +3,7 @@ package dev.vt.control.network;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.cluster.config.section.EdgeSection;
-import dev.vt.control.compute.placement.Backends;
+import dev.vt.control.compute.instance.Backends;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
 import dev.vt.control.network.route.Route;

@@ -13,6 +13,7 @@ import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.compute.ha.FenceHook;
 import dev.vt.control.deploy.DeployDomain;
 import dev.vt.control.deploy.imageretention.ImageRetention;
+import dev.vt.control.deploy.progress.DeployProgressFeature;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.http.Access;
@@ -31,8 +32,8 @@ import dev.vt.control.sites.SitesDomain;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.storage.backuppolicy.BackupOverview;
 import dev.vt.control.storage.backuppolicy.BackupPolicyFeature;
-import dev.vt.control.storage.job.BackupStores;
 import dev.vt.control.storage.pool.Pools;
+import dev.vt.control.storage.volumebackup.BackupStores;
 import dev.vt.control.transport.TransportDomain;
 import dev.vt.control.transport.machineapi.GrpcServer;
 import dev.vt.eventlog.EventSchemas;
@@ -133,7 +134,8 @@ final class Domains {
                 StorageDomain.volumeLookup(),
                 pools,
                 new FenceHook(options.fenceHook()),
-                StorageDomain.vmBackupLookup());
+                StorageDomain.vmBackupLookup(),
+                DeployDomain.deployLookup());
         this.storage = new StorageDomain(cluster, fleet, apps, compute, pools);
         cluster.store.guard(storage.recoveryHold::check);
         this.network = new NetworkDomain(cluster, fleet, apps, compute);
@@ -197,7 +199,8 @@ final class Domains {
         all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, compute, storage, network)));
         all.addAll(sites.features());
         all.add(new BackupPolicyFeature(cluster.context.mutations(), backups));
-        all.addAll(pausedDuringRecovery(List.of(compute.placement)));
+        all.addAll(pausedDuringRecovery(
+                List.of(compute.placement, new DeployProgressFeature(cluster.context, compute.placement))));
         all.add(browserCli);
         all.add(new OverviewFeature(
                 cluster.context.state(),

@@ -51,7 +51,7 @@ import dev.vt.control.sites.tools.ToolsFeature;
 import dev.vt.control.sites.upload.SiteUploads;
 import dev.vt.control.sites.upload.UploadFeature;
 import dev.vt.control.sites.vault.SiteVault;
-import dev.vt.control.storage.job.BackupStores;
+import dev.vt.control.storage.volumebackup.BackupStores;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

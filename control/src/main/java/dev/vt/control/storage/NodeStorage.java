@@ -2,8 +2,8 @@ package dev.vt.control.storage;
 
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.storage.disk.NodeDisks;
-import dev.vt.control.storage.job.VolumeJobs;
 import dev.vt.control.storage.volume.VolumePlans;
+import dev.vt.control.storage.volumebackup.VolumeJobs;
 import dev.vt.control.transport.machineapi.Sources;
 
 /** Supplies the volumes and volume jobs of a node plan, read in one transaction. */

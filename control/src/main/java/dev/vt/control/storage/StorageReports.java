@@ -4,10 +4,10 @@ import dev.vt.api.proto.JobStatus;
 import dev.vt.api.proto.VolumeStatus;
 import dev.vt.control.compute.vm.VmReports;
 import dev.vt.control.storage.disk.NodeDisks;
-import dev.vt.control.storage.job.JobReports;
 import dev.vt.control.storage.vmbackup.VmBackupReports;
 import dev.vt.control.storage.vmbackup.VmBackups;
 import dev.vt.control.storage.volume.VolumeReports;
+import dev.vt.control.storage.volumebackup.JobReports;
 import dev.vt.control.transport.machineapi.Sources;
 import java.util.function.BooleanSupplier;
 

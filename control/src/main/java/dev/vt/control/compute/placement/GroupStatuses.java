@@ -1,5 +1,8 @@
 package dev.vt.control.compute.placement;
 
+import dev.vt.control.compute.instance.GroupFacts;
+import dev.vt.control.compute.instance.StartChecks;
+import dev.vt.control.compute.policy.SchedulerSettings;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.IdSource;
@@ -50,7 +53,7 @@ public final class GroupStatuses {
         return state.read(handle -> of(handle, snapshots.env(handle, envId)));
     }
 
-    List<GroupStatus> of(Handle handle, PlannerInput input) {
+    public List<GroupStatus> of(Handle handle, PlannerInput input) {
         Instant now = clock.instant().isAfter(input.logTime()) ? clock.instant() : input.logTime();
         Plan plan = planner.plan(input.snapshot(), settings.get(), now, PLACEHOLDER_IDS);
         Map<GroupKey, Gap> gaps = new HashMap<>();

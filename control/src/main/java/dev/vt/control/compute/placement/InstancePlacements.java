@@ -1,5 +1,6 @@
 package dev.vt.control.compute.placement;
 
+import dev.vt.control.compute.policy.SchedulerSettings;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.scheduler.Action;
 import dev.vt.scheduler.Plan;

@@ -1,5 +1,10 @@
 package dev.vt.control.compute.placement;
 
+import dev.vt.control.compute.instance.Instance;
+import dev.vt.control.compute.instance.InstanceEvent;
+import dev.vt.control.compute.instance.InstanceQueries;
+import dev.vt.control.compute.instance.Instances;
+import dev.vt.control.compute.reservation.Reservations;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
@@ -24,24 +29,12 @@ final class InstancesOfNode implements NodeWorkloads {
 
     @Override
     public List<String> on(Draft draft, String nodeId) {
-        long reservation = state.read(
-                handle -> handle.createQuery("SELECT last_event_id FROM node_reservations WHERE node_id = :node")
-                        .bind("node", nodeId)
-                        .mapTo(Long.class)
-                        .findOne()
-                        .orElse(0L));
-        // A concurrent allocation changes this row.
-        draft.require(new Precondition.Row("node_reservations", nodeId, reservation));
+        draft.require(state.<Precondition>read(handle -> Reservations.unchanged(handle, nodeId)));
         return live(nodeId).stream().map(Instance::id).toList();
     }
 
     private List<Instance> live(String nodeId) {
-        return state.read(handle -> handle.createQuery("SELECT * FROM " + Instance.FROM
-                        + " WHERE node_id = :node AND status <> 'stopped' ORDER BY id LIMIT :limit")
-                .bind("node", nodeId)
-                .bind("limit", MAX_INSTANCES + 1)
-                .map((row, context) -> Instance.of(row))
-                .list());
+        return state.read(handle -> InstanceQueries.notStoppedOn(handle, nodeId, MAX_INSTANCES + 1));
     }
 
     /** Records the instances as stopped, because the deleted node can no longer report that. */

@@ -2,6 +2,25 @@ package dev.vt.control.compute.placement;
 
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.compute.instance.BackendProjection;
+import dev.vt.control.compute.instance.DeployLookup;
+import dev.vt.control.compute.instance.EnvMembers;
+import dev.vt.control.compute.instance.InstanceEvent;
+import dev.vt.control.compute.instance.InstanceHandlers;
+import dev.vt.control.compute.instance.InstanceRows;
+import dev.vt.control.compute.instance.Instances;
+import dev.vt.control.compute.instance.NodePlans;
+import dev.vt.control.compute.instance.PlacementProjection;
+import dev.vt.control.compute.instance.ScheduledProcesses;
+import dev.vt.control.compute.instance.VolumeLookup;
+import dev.vt.control.compute.policy.SchedulerSettings;
+import dev.vt.control.compute.reservation.AddressLeaks;
+import dev.vt.control.compute.reservation.IpamHandlers;
+import dev.vt.control.compute.reservation.ReservationProjection;
+import dev.vt.control.compute.reservation.Reservations;
+import dev.vt.control.compute.reservation.VmLookup;
+import dev.vt.control.compute.workload.EffectiveProcess;
+import dev.vt.control.compute.workload.TaskCommands;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.NodeConditions;
 import dev.vt.control.fleet.node.NodeWorkloads;
@@ -21,7 +40,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Registers groups, instances, the scheduler and the deploy controller. Must be registered after the features whose
+ * Registers groups, instances, reservations and the scheduler. Must be registered after the features whose
  * views its projections read: releases, secrets, nodes, VMs and volumes.
  */
 public final class PlacementFeature implements Feature {
@@ -31,15 +50,15 @@ public final class PlacementFeature implements Feature {
     private final EnvMembers members;
     private final VmPlacements vms;
     private final InstancePlacements instancePlacements;
-    private final DeployFeasibility feasibility;
+    private final SnapshotReader snapshots;
     private final TaskInstances tasks;
     private final ScheduledProcesses scheduled;
     private final NodeWorkloads tenants;
     private final GroupStatuses statuses;
     private final PlacementHandlers handlers;
+    private final InstanceHandlers instanceHandlers;
     private final IpamHandlers addresses;
     private final SchedulerReconciler scheduler;
-    private final DeployController deploys;
 
     public PlacementFeature(
             Mutations mutations,
@@ -50,6 +69,7 @@ public final class PlacementFeature implements Feature {
             TaskCommands commands,
             VolumeLookup volumeLookup,
             VmLookup vmLookup,
+            DeployLookup deployLookup,
             Heartbeats heartbeats,
             NodeConditions conditions,
             Supplier<ClusterConfig> config,
@@ -59,7 +79,7 @@ public final class PlacementFeature implements Feature {
         this.vmLookup = vmLookup;
         EffectiveProcess processes = new EffectiveProcess();
         SchedulerSettings settings = new SchedulerSettings(config);
-        SnapshotReader snapshots = new SnapshotReader(processes, settings, volumeLookup, vmLookup, conditions);
+        this.snapshots = new SnapshotReader(processes, settings, volumeLookup, vmLookup, deployLookup, conditions);
         this.nodePlans = new NodePlans(
                 state, processes, commands::open, () -> settings.get().edgeDrainDelay());
         this.tasks = new TaskInstances(state, snapshots, processes, settings);
@@ -68,13 +88,12 @@ public final class PlacementFeature implements Feature {
         MemoryGuard memory = new MemoryGuard(() -> state.read(vmLookup::incoming));
         this.vms = new VmPlacements(state, snapshots, settings, vmLookup, memory);
         this.instancePlacements = new InstancePlacements(state, snapshots, settings, clock);
-        this.feasibility = new DeployFeasibility(state, snapshots, settings);
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);
-        this.handlers = new PlacementHandlers(mutations, state, envs, instances, statuses, scheduled);
+        this.handlers = new PlacementHandlers(envs, statuses, scheduled);
+        this.instanceHandlers = new InstanceHandlers(mutations, state, envs, instances);
         this.addresses = new IpamHandlers(mutations, state, new AddressLeaks(state, heartbeats), clock);
         this.scheduler = new SchedulerReconciler(state, snapshots, system, clock, ids, settings, memory);
-        this.deploys = new DeployController(state, snapshots, statuses, system, clock, scheduler::passedEventId);
     }
 
     public NodePlans nodePlans() {
@@ -93,8 +112,13 @@ public final class PlacementFeature implements Feature {
         return instancePlacements;
     }
 
-    public DeployFeasibility feasibility() {
-        return feasibility;
+    public SnapshotReader snapshots() {
+        return snapshots;
+    }
+
+    /** Returns the newest event that a completed scheduler pass has seen. */
+    public long passedEventId() {
+        return scheduler.passedEventId();
     }
 
     public TaskInstances tasks() {
@@ -120,7 +144,8 @@ public final class PlacementFeature implements Feature {
 
     @Override
     public List<Endpoint> endpoints() {
-        return Stream.concat(handlers.endpoints().stream(), addresses.endpoints().stream())
+        return Stream.of(instanceHandlers.endpoints(), handlers.endpoints(), addresses.endpoints())
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -131,16 +156,13 @@ public final class PlacementFeature implements Feature {
 
     @Override
     public List<History> histories() {
-        return InstanceRows.HISTORIES;
+        return List.of(InstanceRows.history(Reservations.DELETE_ADDRESS));
     }
 
     @Override
     public List<Projection> coreProjections() {
         return List.of(
-                new PlacementProjection(volumeLookup),
-                new ReservationProjection(vmLookup),
-                new BackendProjection(),
-                new DeployTargetProjection());
+                new PlacementProjection(volumeLookup), new ReservationProjection(vmLookup), new BackendProjection());
     }
 
     @Override
@@ -150,6 +172,6 @@ public final class PlacementFeature implements Feature {
 
     @Override
     public List<Reconciler> reconcilers() {
-        return List.of(scheduler, deploys);
+        return List.of(scheduler);
     }
 }

@@ -1,5 +1,6 @@
 package dev.vt.control.compute.placement;
 
+import dev.vt.control.compute.instance.GroupFacts;
 import dev.vt.scheduler.view.GroupKey;
 import dev.vt.scheduler.view.Snapshot;
 import java.time.Instant;
@@ -11,8 +12,8 @@ import java.util.Map;
  * @param logTime the running maximum of proposed event times
  * @param eventId the newest event that the snapshot reflects
  */
-record PlannerInput(Snapshot snapshot, Map<GroupKey, GroupFacts> groups, Instant logTime, long eventId) {
-    PlannerInput {
+public record PlannerInput(Snapshot snapshot, Map<GroupKey, GroupFacts> groups, Instant logTime, long eventId) {
+    public PlannerInput {
         groups = Map.copyOf(groups);
     }
 }

@@ -1,6 +1,7 @@
 package dev.vt.control.compute.placement;
 
 import dev.vt.control.compute.policy.Policies;
+import dev.vt.control.compute.reservation.VmLookup;
 import dev.vt.scheduler.view.GroupSpec;
 import dev.vt.scheduler.view.GroupView;
 import dev.vt.scheduler.view.InstanceView;

@@ -1,6 +1,10 @@
 package dev.vt.control.compute.placement;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.compute.instance.GroupFacts;
+import dev.vt.control.compute.instance.InstanceEvent;
+import dev.vt.control.compute.instance.Instances;
+import dev.vt.control.compute.policy.SchedulerSettings;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;

@@ -1,7 +1,14 @@
 package dev.vt.control.compute.placement;
 
 import dev.vt.api.node.RunOnce;
+import dev.vt.control.compute.instance.GroupReader;
+import dev.vt.control.compute.instance.Instance;
+import dev.vt.control.compute.instance.InstanceEvent;
+import dev.vt.control.compute.instance.InstanceQueries;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.compute.policy.Policies;
+import dev.vt.control.compute.policy.SchedulerSettings;
+import dev.vt.control.compute.workload.EffectiveProcess;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.quota.Dimension;
@@ -29,7 +36,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +43,6 @@ import org.jspecify.annotations.Nullable;
  * to no group: the scheduler neither counts nor replaces them. Thread-safe.
  */
 public final class TaskInstances {
-    /** The event of a task that also deletes its instance, named by {@code instance_id}, from the views. */
-    public static final String PRUNED = "task.pruned";
-
     /**
      * A task that needs an instance.
      *
@@ -66,11 +69,7 @@ public final class TaskInstances {
     public Offer place(Wanted task) {
         return state.read(handle -> {
             String envId = Objects.requireNonNull(task.owner().envId());
-            String secrets = handle.createQuery("SELECT secrets_version_id FROM env_placement WHERE env_id = :env")
-                    .bind("env", envId)
-                    .mapTo(String.class)
-                    .findOne()
-                    .orElse(null);
+            String secrets = InstanceQueries.secretsVersion(handle, envId).orElse(null);
             Optional<EffectiveProcess.Found> found =
                     processes.find(handle, task.releaseId(), task.envName(), task.processType());
             if (found.isEmpty()) {
@@ -107,10 +106,10 @@ public final class TaskInstances {
                 secretsVersionId,
                 null,
                 null,
-                SnapshotReader.architectures(found),
+                GroupReader.architectures(found),
                 List.of(RunOnce.CAPABILITY),
-                SnapshotReader.resources(process),
-                SnapshotReader.placement(process.placement(), policy),
+                GroupReader.resources(process),
+                GroupReader.placement(process.placement(), policy),
                 policy.strategyOr(settings.strategy()),
                 RolloutRules.DEFAULT,
                 RestartPolicy.NEVER,
@@ -170,30 +169,6 @@ public final class TaskInstances {
     /** Returns the nodes that the scheduler considers lost. */
     public Set<String> lostNodes() {
         return state.read(snapshots::lostNodes);
-    }
-
-    /** Returns the ids of the task instances that are not finished. */
-    public static List<String> unfinished(Handle handle) {
-        return handle.createQuery("SELECT id FROM instances_desired WHERE NOT finished AND task_id IS NOT NULL")
-                .mapTo(String.class)
-                .list();
-    }
-
-    /** Returns those of the given instances that have not been reported stopped. */
-    public static Set<String> notStoppedAmong(Handle handle, List<String> instanceIds) {
-        return handle.createQuery("SELECT id FROM instances_status WHERE id = ANY(:ids) AND status <> 'stopped'")
-                .bindArray("ids", String.class, instanceIds)
-                .mapTo(String.class)
-                .set();
-    }
-
-    /** Returns the environment's name at the time when the process was deployed, which selected the manifest's overrides. */
-    public static Optional<String> deployedEnvName(Handle handle, String envId, String processType) {
-        return handle.createQuery("SELECT env_name FROM groups WHERE env_id = :env AND process_type = :process")
-                .bind("env", envId)
-                .bind("process", processType)
-                .mapTo(String.class)
-                .findOne();
     }
 
     private static void append(Draft draft, String instanceId, Owner owner, InstanceEvent event) {

@@ -1,6 +1,8 @@
 package dev.vt.control.compute.placement;
 
 import dev.vt.control.compute.policy.Policies;
+import dev.vt.control.compute.policy.SchedulerSettings;
+import dev.vt.control.compute.reservation.VmLookup;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Precondition;

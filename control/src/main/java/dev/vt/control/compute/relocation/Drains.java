@@ -1,7 +1,7 @@
 package dev.vt.control.compute.relocation;
 
 import dev.vt.control.compute.vm.MovableVm;
-import dev.vt.control.compute.vm.VmMoves;
+import dev.vt.control.compute.vm.scheduling.VmMoves;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeEvent;
 import dev.vt.control.fleet.node.NodeState;

@@ -3,7 +3,7 @@ package dev.vt.control.compute.relocation;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.section.SchedulerSection;
 import dev.vt.control.compute.vm.MovableVm;
-import dev.vt.control.compute.vm.VmMoves;
+import dev.vt.control.compute.vm.scheduling.VmMoves;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.Draft;

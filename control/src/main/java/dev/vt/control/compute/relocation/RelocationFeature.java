@@ -2,8 +2,8 @@ package dev.vt.control.compute.relocation;
 
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.compute.placement.InstancePlacements;
-import dev.vt.control.compute.vm.VmLocation;
-import dev.vt.control.compute.vm.VmMoves;
+import dev.vt.control.compute.vm.scheduling.VmMoves;
+import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;

@@ -1,7 +1,7 @@
 package dev.vt.control.compute.task;
 
 import dev.vt.control.apps.desired.DesiredRelease;
-import dev.vt.control.compute.placement.ScheduledProcesses;
+import dev.vt.control.compute.instance.ScheduledProcesses;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;

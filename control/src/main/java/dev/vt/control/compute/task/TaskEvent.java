@@ -1,6 +1,6 @@
 package dev.vt.control.compute.task;
 
-import dev.vt.control.compute.placement.TaskInstances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.framework.json.Schema.OneOf;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Ref;
@@ -81,7 +81,7 @@ sealed interface TaskEvent {
             implements TaskEvent {}
 
     /** The task and its instance are removed from the views. */
-    @EventType(TaskInstances.PRUNED)
+    @EventType(Instances.TASK_PRUNED)
     record Pruned(
             @Ref("id") @Text(min = 1, max = 64) @Nullable String instanceId) implements TaskEvent {}
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
-import dev.vt.control.compute.placement.ScheduledProcesses;
+import dev.vt.control.compute.instance.ScheduledProcesses;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;

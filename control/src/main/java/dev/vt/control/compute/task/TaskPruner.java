@@ -1,6 +1,6 @@
 package dev.vt.control.compute.task;
 
-import dev.vt.control.compute.placement.TaskInstances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.SystemMutations;
@@ -36,7 +36,7 @@ final class TaskPruner implements Reconciler {
     @Override
     public boolean wakesOn(String eventType) {
         return eventType.equals(Tasks.FINISHED)
-                || eventType.equals(TaskInstances.PRUNED)
+                || eventType.equals(Instances.TASK_PRUNED)
                 || eventType.equals("env.deleted");
     }
 

@@ -1,7 +1,7 @@
 package dev.vt.control.compute.task;
 
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.compute.placement.TaskInstances;
+import dev.vt.control.compute.instance.InstanceQueries;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.AggregateRow;
@@ -92,7 +92,7 @@ final class TaskQueries {
 
     /** Omits each lost task whose instance has since been reported stopped, or whose node is fenced. */
     private static List<Task> withoutEnded(Handle handle, List<Task> tasks) {
-        Set<String> notStopped = TaskInstances.notStoppedAmong(
+        Set<String> notStopped = InstanceQueries.notStoppedAmong(
                 handle, tasks.stream().map(Task::instanceId).toList());
         Map<String, Node> nodes =
                 Nodes.byId(handle, tasks.stream().map(Task::nodeId).toList());
@@ -143,7 +143,7 @@ final class TaskQueries {
                             ORDER BY id LIMIT :limit""")
                     .bind("history", HISTORY)
                     .bindArray("deleted", String.class, Envs.deletedAmong(handle, envIds))
-                    .bindArray("unfinished", String.class, TaskInstances.unfinished(handle))
+                    .bindArray("unfinished", String.class, InstanceQueries.unfinishedTasks(handle))
                     .bind("limit", limit)
                     .map((row, context) -> Task.of(row))
                     .list();
@@ -152,7 +152,7 @@ final class TaskQueries {
 
     /** The environment's name at the time when the process was deployed, which selected the manifest's overrides. */
     Optional<String> deployedEnvName(String envId, String processType) {
-        return state.read(handle -> TaskInstances.deployedEnvName(handle, envId, processType));
+        return state.read(handle -> InstanceQueries.deployedEnvName(handle, envId, processType));
     }
 
     private List<Task> list(String sql, Map<String, ?> bindings) {

@@ -1,7 +1,7 @@
 package dev.vt.control.compute.task;
 
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.compute.placement.Instance;
+import dev.vt.control.compute.instance.Instance;
 import dev.vt.control.compute.placement.TaskInstances;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.Draft;

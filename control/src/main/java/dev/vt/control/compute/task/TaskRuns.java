@@ -5,7 +5,7 @@ import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.compute.exec.ArgvRedaction;
 import dev.vt.control.compute.exec.EnvSecrets;
-import dev.vt.control.compute.placement.ScheduledProcesses;
+import dev.vt.control.compute.instance.ScheduledProcesses;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.resource.Draft;

@@ -2,10 +2,10 @@ package dev.vt.control.compute.task;
 
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.compute.exec.ArgvRedaction;
-import dev.vt.control.compute.placement.Instance;
-import dev.vt.control.compute.placement.Instances;
-import dev.vt.control.compute.placement.TaskCommands;
+import dev.vt.control.compute.instance.Instance;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.compute.placement.TaskInstances;
+import dev.vt.control.compute.workload.TaskCommands;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Owner;

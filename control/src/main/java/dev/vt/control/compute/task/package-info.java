@@ -9,7 +9,7 @@
  * </pre>
  *
  * <p>{@link dev.vt.control.compute.task.TaskPlanner} decides the next step of a task and {@link dev.vt.control.compute.task.SchedulePlanner}
- * whether a run is due; both are pure. The instance belongs to {@code compute.placement}.
+ * whether a run is due; both are pure. The instance belongs to {@code compute.instance}.
  *
  * <p><b>Architecture Invariant:</b> a task runs at most once. It gets one instance, in the batch that makes it {@code running},
  * and the agent never boots that instance a second time. Nothing here retries.

@@ -2,7 +2,7 @@ package dev.vt.control.compute.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Nodes;

@@ -1,7 +1,7 @@
 package dev.vt.control.compute.usage;
 
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.Access;

@@ -1,5 +1,12 @@
 package dev.vt.control.compute.vm;
 
+import dev.vt.control.compute.vm.state.RestorePoint;
+import dev.vt.control.compute.vm.state.VmCommand;
+import dev.vt.control.compute.vm.state.VmDefinition;
+import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmPlacementSettings;
+import dev.vt.control.compute.vm.state.VmState;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.DiskEvent;
 import dev.vt.control.compute.vmdisk.Disks;
 import dev.vt.control.framework.resource.Draft;

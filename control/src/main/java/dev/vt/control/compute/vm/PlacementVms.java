@@ -1,12 +1,16 @@
 package dev.vt.control.compute.vm;
 
-import dev.vt.control.compute.placement.VmLookup;
+import dev.vt.control.compute.reservation.VmLookup;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmOperation;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.scheduler.view.Resources;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
 /** Answers placement's queries on VMs. A VM reserves CPU and memory during a run, and its disk until it is deleted. Stateless. */
 public final class PlacementVms implements VmLookup {
@@ -42,8 +46,8 @@ public final class PlacementVms implements VmLookup {
                             vm.definition().labels(),
                             vm.placement().policy(),
                             place == null ? null : place.nodeId(),
-                            VmMoves.target(vm),
-                            VmMoves.reservesMemory(vm));
+                            target(vm),
+                            reservesMemory(vm));
                 })
                 .toList();
     }
@@ -54,12 +58,31 @@ public final class PlacementVms implements VmLookup {
         handle.createQuery("SELECT * FROM vms WHERE id IN (SELECT vm_id FROM vm_disks_elsewhere WHERE incoming)")
                 .map((row, context) -> Vm.of(row))
                 .forEach(vm -> {
-                    String target = VmMoves.target(vm);
+                    String target = target(vm);
                     VmLocation place = vm.place();
                     if (target != null && place != null) {
-                        byNode.merge(target, VmMoves.reserved(vm, place), Resources::plus);
+                        byNode.merge(target, reserved(vm, place), Resources::plus);
                     }
                 });
         return byNode;
+    }
+
+    /** Returns the target of the VM's running migration. */
+    public static @Nullable String target(Vm vm) {
+        VmOperation operation = vm.operation();
+        return operation != null && operation.kind() == VmOperation.Kind.MIGRATE ? operation.nodeId() : null;
+    }
+
+    public static boolean reservesMemory(Vm vm) {
+        return vm.status() != VmStatus.CREATING
+                && vm.status() != VmStatus.STOPPED
+                && vm.status() != VmStatus.SCHEDULING;
+    }
+
+    public static Resources reserved(Vm vm, VmLocation place) {
+        Resources size = vm.definition().resources();
+        return reservesMemory(vm)
+                ? new Resources(size.cpuMillis(), size.memoryBytes() + place.overheadBytes(), size.diskBytes())
+                : new Resources(0, 0, size.diskBytes());
     }
 }

@@ -4,6 +4,16 @@ import dev.vt.api.node.NodeHoldings.HeldVm;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.apps.release.ReleaseImage.PlatformDigest;
+import dev.vt.control.compute.vm.state.VmAbsence;
+import dev.vt.control.compute.vm.state.VmCommand;
+import dev.vt.control.compute.vm.state.VmDecider;
+import dev.vt.control.compute.vm.state.VmDefinition;
+import dev.vt.control.compute.vm.state.VmDesired;
+import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmImage;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmOperation;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
@@ -19,29 +29,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Updates the VMs of a restored log with what their nodes have. Thread-safe. */
 public final class RestoredVms {
-    /** The reason code of a VM that was found on another node than the log says. */
-    public static final String MOVED = "moved_since_backup";
-
-    /** The reason code of a VM that no node has reported. */
-    public static final String MISSING = "missing_after_restore";
-
     private static final String INTERRUPTED = "control_plane_restored";
 
     private final StateReader state;
 
     public RestoredVms(StateReader state) {
         this.state = state;
-    }
-
-    /** Whether a VM with this reason code is not on the node that the log names. */
-    public static boolean isAway(@Nullable String reasonCode) {
-        return MOVED.equals(reasonCode) || MISSING.equals(reasonCode);
-    }
-
-    static Problem moved(String name) {
-        return Problem.of(
-                        ErrorCode.VM_STATE, "VM " + name + " moved to another node after the backup that was restored")
-                .withHint("vt cluster orphans adopt " + name);
     }
 
     /** Returns all VMs and templates that are not completely deleted. */
@@ -55,7 +48,7 @@ public final class RestoredVms {
     public void align(Draft draft, Vm vm, String nodeId, HeldVm held) {
         PlannedVm planned = held.planned();
         VmLocation place = vm.place();
-        boolean here = place != null && place.nodeId().equals(nodeId) && !isAway(vm.reasonCode());
+        boolean here = place != null && place.nodeId().equals(nodeId) && !VmAbsence.isAway(vm.reasonCode());
         // The upper half of a generation counts restores.
         boolean nodeIsNewer = planned.runEpoch() > vm.runEpoch() || (int) planned.generation() > vm.generation();
         draft.expect(vm.key(), vm.row().resourceVersion());
@@ -85,7 +78,7 @@ public final class RestoredVms {
 
     /** Records that the VM is on {@code foundOn} instead of its own node, or on no node if that is null. */
     public void markAway(Draft draft, Vm vm, @Nullable String foundOn) {
-        String reason = foundOn == null ? MISSING : MOVED;
+        String reason = foundOn == null ? VmAbsence.MISSING : VmAbsence.MOVED;
         if (reason.equals(vm.reasonCode())) {
             return;
         }

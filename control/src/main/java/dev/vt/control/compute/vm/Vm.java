@@ -2,6 +2,19 @@ package dev.vt.control.compute.vm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.compute.vm.state.BackupSchedule;
+import dev.vt.control.compute.vm.state.VmCommand;
+import dev.vt.control.compute.vm.state.VmDecider;
+import dev.vt.control.compute.vm.state.VmDefinition;
+import dev.vt.control.compute.vm.state.VmDesired;
+import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmImage;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmOperation;
+import dev.vt.control.compute.vm.state.VmPlacementSettings;
+import dev.vt.control.compute.vm.state.VmRestore;
+import dev.vt.control.compute.vm.state.VmState;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateRow;
@@ -60,7 +73,7 @@ public record Vm(
     /** The backup of a VM's latest restore. */
     public record RestoredFrom(String backupId, Instant dataTime, Instant restoredAt) {}
 
-    static Vm of(ResultSet row) throws SQLException {
+    public static Vm of(ResultSet row) throws SQLException {
         String nodeId = row.getString("node_id");
         String operation = row.getString("operation");
         return new Vm(
@@ -134,8 +147,7 @@ public record Vm(
     }
 
     /** Returns the driver that must run it; null for any. */
-    @Nullable
-    String requiredDriver() {
+    public @Nullable String requiredDriver() {
         if (place != null) {
             return place.driver();
         }
@@ -144,7 +156,7 @@ public record Vm(
     }
 
     /** Returns the driver capabilities that it requires. */
-    List<String> capabilities() {
+    public List<String> capabilities() {
         return Stream.concat(
                         definition.image().capabilities().stream(),
                         nested ? Stream.of(WorkloadSpec.Boot.NESTED_CAPABILITY) : Stream.empty())
@@ -176,15 +188,15 @@ public record Vm(
                 };
     }
 
-    static AggregateKey key(String id) {
+    public static AggregateKey key(String id) {
         return new AggregateKey("vm", id);
     }
 
-    static NewEvent encode(String id, VmEvent event) {
+    public static NewEvent encode(String id, VmEvent event) {
         return VmEvent.CODEC.encode(key(id), Owner.NONE, event);
     }
 
-    VmState state() {
+    public VmState state() {
         return switch (status) {
             case DELETED -> new VmState.Gone();
             case DELETING -> place == null ? new VmState.Gone() : new VmState.Deleting(definition, runEpoch, place);
@@ -197,7 +209,7 @@ public record Vm(
      * Adds the command's events to the draft and returns the resulting state. If the command is refused, returns the
      * state unchanged.
      */
-    static VmState decide(Draft draft, String id, VmState before, VmCommand command) {
+    public static VmState decide(Draft draft, String id, VmState before, VmCommand command) {
         VmState[] after = {before};
         draft.decided(VmDecider.decide(before, command), event -> {
             after[0] = VmDecider.evolve(after[0], event);

@@ -1,6 +1,7 @@
 package dev.vt.control.compute.vm;
 
 import dev.vt.api.node.VmBackupJob;
+import dev.vt.control.compute.vm.state.RestorePoint;
 import java.time.Instant;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;

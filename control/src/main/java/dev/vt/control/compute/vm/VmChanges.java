@@ -1,6 +1,9 @@
 package dev.vt.control.compute.vm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.compute.vm.state.VmCommand;
+import dev.vt.control.compute.vm.state.VmState;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.fleet.node.NodeLabels;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
@@ -21,13 +24,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The request handling that VMs and templates share: look up, decide, append and respond. Thread-safe. */
-final class VmChanges {
+public final class VmChanges {
     private final Mutations mutations;
     private final Vms vms;
     private final boolean templates;
     private final String kind;
 
-    VmChanges(Mutations mutations, Vms vms, boolean templates) {
+    public VmChanges(Mutations mutations, Vms vms, boolean templates) {
         this.mutations = mutations;
         this.vms = vms;
         this.templates = templates;
@@ -35,30 +38,29 @@ final class VmChanges {
     }
 
     /** Adds further content to the batch of an accepted command. */
-    @FunctionalInterface
-    interface Accepted {
+    public @FunctionalInterface interface Accepted {
         void add(Draft draft, Vm vm, VmState after);
     }
 
     /** Returns the VM or template that the path names, even if it is deleted. */
-    Vm find(Call call) {
+    public Vm find(Call call) {
         return vms.find(call.pathParameter(kind + "_id"))
                 .filter(vm -> vm.definition().isTemplate() == templates)
                 .orElseThrow(Refusals::notFound);
     }
 
     /** A VM that is being deleted stays visible until its node has freed the disk. */
-    Reply get(Call call) {
+    public Reply get(Call call) {
         return Reply.resource(read(find(call).id()).orElseThrow(Refusals::deleted));
     }
 
-    Optional<ObjectNode> read(String id) {
+    public Optional<ObjectNode> read(String id) {
         return vms.find(id)
                 .filter(vm -> vm.status() != VmStatus.DELETED)
                 .map(vm -> templates ? RecordJson.write(VmResponse.Template.of(vm)) : vms.show(vm));
     }
 
-    Reply change(Call call, Function<Vm, VmCommand> command, Accepted accepted) {
+    public Reply change(Call call, Function<Vm, VmCommand> command, Accepted accepted) {
         return change(call, command, (draft, vm) -> false, accepted);
     }
 
@@ -81,11 +83,12 @@ final class VmChanges {
                 this::read);
     }
 
-    Reply update(Call call, @Nullable String name, Function<Vm, VmCommand> command) {
+    public Reply update(Call call, @Nullable String name, Function<Vm, VmCommand> command) {
         return update(call, name, command, (draft, vm) -> false);
     }
 
-    Reply update(Call call, @Nullable String name, Function<Vm, VmCommand> command, BiPredicate<Draft, Vm> settings) {
+    public Reply update(
+            Call call, @Nullable String name, Function<Vm, VmCommand> command, BiPredicate<Draft, Vm> settings) {
         return change(call, command, settings, (draft, vm, after) -> {
             if (name != null && !name.equals(vm.name())) {
                 draft.require(vm.releaseName());
@@ -95,14 +98,14 @@ final class VmChanges {
         });
     }
 
-    Reply delete(Call call, boolean forced) {
+    public Reply delete(Call call, boolean forced) {
         return change(call, vm -> new VmCommand.Delete(forced), (draft, vm, after) -> {
             draft.require(after instanceof VmState.Gone ? new Precondition.ReleaseAll(vm.key()) : vm.releaseName());
             draft.change(Change.delete(kind, vm.id(), vm.name()));
         });
     }
 
-    static void claimName(Draft draft, String id, String name, boolean template) {
+    public static void claimName(Draft draft, String id, String name, boolean template) {
         draft.require(
                 new Precondition.Claim(Vm.nameScope(template), name, Vm.key(id)),
                 ErrorCode.NAME_TAKEN,
@@ -110,7 +113,7 @@ final class VmChanges {
     }
 
     /** Applies a JSON Merge Patch to labels: null removes a label. */
-    static Map<String, String> labels(
+    public static Map<String, String> labels(
             Map<String, String> old, @Nullable Map<String, @Nullable String> wanted, Checks checks) {
         Map<String, String> labels = new TreeMap<>(old);
         if (wanted != null) {

@@ -1,5 +1,6 @@
 package dev.vt.control.compute.vm;
 
+import dev.vt.control.compute.vm.state.VmEvent;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.SystemMutations;
@@ -13,14 +14,14 @@ import java.util.List;
  * Fails operations whose node has not reported a result by the deadline, so that no VM stays busy indefinitely. Runs on
  * its reconciler thread only.
  */
-final class VmOperationDeadlines implements Reconciler {
+public final class VmOperationDeadlines implements Reconciler {
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
     private final VmOperations operations;
     private final SystemMutations mutations;
     private final Clock clock;
 
-    VmOperationDeadlines(VmOperations operations, SystemMutations mutations, Clock clock) {
+    public VmOperationDeadlines(VmOperations operations, SystemMutations mutations, Clock clock) {
         this.operations = operations;
         this.mutations = mutations;
         this.clock = clock;

@@ -1,5 +1,7 @@
 package dev.vt.control.compute.vm;
 
+import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmOperation;
 import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.control.framework.resource.History;
 import dev.vt.eventlog.Projection;
@@ -20,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * completed one, or the node that a restore left. An operation that involves two VMs has one row, under the VM that it started on. A failed snapshot is
  * marked deleted.
  */
-final class VmOperationProjection implements Projection {
-    static final String RUNNING = "running";
+public final class VmOperationProjection implements Projection {
+    public static final String RUNNING = "running";
     static final String SUCCEEDED = "succeeded";
     static final String FAILED = "failed";
 
@@ -83,7 +85,7 @@ final class VmOperationProjection implements Projection {
         WHERE vm_id = :vm AND deleted_at IS NULL AND last_event_id < :event\
         """;
 
-    static final List<History> HISTORIES = List.of(
+    public static final List<History> HISTORIES = List.of(
             History.of(History.Kind.VM_OPERATIONS, OPERATIONS, "status <> 'running' AND updated_at < :before"),
             History.of(History.Kind.VM_SNAPSHOTS, SNAPSHOTS, "deleted_at < :before"));
 

@@ -1,12 +1,17 @@
 package dev.vt.control.compute.vm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.compute.vm.state.VmCommand;
+import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmState;
 import dev.vt.control.compute.vmdisk.DiskEvent;
 import dev.vt.control.compute.vmdisk.Disks;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Precondition;
 import java.sql.ResultSet;
@@ -34,7 +39,7 @@ public final class VmOperations {
     }
 
     /** An operation as the API shows it. */
-    record View(
+    public record View(
             AggregateRow row,
             String vmId,
             String kind,
@@ -46,7 +51,7 @@ public final class VmOperations {
             @Nullable String targetId,
             @Nullable String nodeId,
             Instant deadline) {
-        static View of(ResultSet row) throws SQLException {
+        public static View of(ResultSet row) throws SQLException {
             return new View(
                     AggregateRow.of(row),
                     row.getString("vm_id"),
@@ -61,7 +66,7 @@ public final class VmOperations {
                     AggregateRow.instant(row, "deadline"));
         }
 
-        ObjectNode json() {
+        public ObjectNode json() {
             return row.json()
                     .put("vm_id", vmId)
                     .put("kind", kind)
@@ -76,7 +81,7 @@ public final class VmOperations {
         }
     }
 
-    Optional<View> find(String operationId) {
+    public Optional<View> find(String operationId) {
         return state.read(handle -> handle.createQuery("SELECT * FROM operations WHERE id = :id")
                 .bind("id", operationId)
                 .map((row, context) -> View.of(row))
@@ -96,7 +101,7 @@ public final class VmOperations {
     }
 
     /** Ends the operation on each VM that it involves. A VM whose creation failed is deleted, and so are its data disks. */
-    void end(Draft draft, VmEvent.OperationEnded how) {
+    public void end(Draft draft, VmEvent.OperationEnded how) {
         busyWith(how.operationId()).forEach(vm -> end(draft, vm, how));
     }
 
@@ -140,14 +145,14 @@ public final class VmOperations {
                 .list());
     }
 
-    List<View> running() {
+    public List<View> running() {
         return state.read(handle -> handle.createQuery("SELECT * FROM operations WHERE status = 'running' ORDER BY id")
                 .map((row, context) -> View.of(row))
                 .list());
     }
 
     /** Returns the newest operation of each VM and kind, if it failed after this time and was not cancelled. */
-    List<View> lastFailedSince(Instant time) {
+    public List<View> lastFailedSince(Instant time) {
         return state.read(handle -> handle.createQuery("""
                 SELECT * FROM (SELECT DISTINCT ON (vm_id, kind) * FROM operations WHERE updated_at > :time
                                ORDER BY vm_id, kind, last_event_id DESC) AS newest
@@ -158,7 +163,7 @@ public final class VmOperations {
     }
 
     /** Returns the running migrations. */
-    List<View> migrations() {
+    public List<View> migrations() {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM operations WHERE status = 'running' AND kind = 'migrate' ORDER BY id")
                 .map((row, context) -> View.of(row))
@@ -166,7 +171,7 @@ public final class VmOperations {
     }
 
     /** Returns the ten latest migrations of each VM, the newest first. */
-    Map<String, List<MovableVm.Migration>> latestMigrations() {
+    public Map<String, List<MovableVm.Migration>> latestMigrations() {
         Map<String, List<MovableVm.Migration>> byVm = new HashMap<>();
         List<View> latest = state.read(handle ->
                 handle.createQuery("""
@@ -184,7 +189,7 @@ public final class VmOperations {
         return byVm;
     }
 
-    Set<String> vmsWithSnapshots() {
+    public Set<String> vmsWithSnapshots() {
         return state.read(handle -> handle.createQuery(
                         "SELECT vm_id FROM vm_snapshots WHERE status = 'succeeded' AND deleted_at IS NULL")
                 .mapTo(String.class)
@@ -192,7 +197,7 @@ public final class VmOperations {
     }
 
     /** Returns the source and target nodes of a migration; empty if it has ended. */
-    List<String> parties(String operationId) {
+    public List<String> parties(String operationId) {
         return busyWith(operationId).stream()
                 .flatMap(vm -> vm.place() == null
                                 || vm.operation() == null
@@ -211,7 +216,7 @@ public final class VmOperations {
      * Returns the state of a disk copy on a node other than the VM's own: true if it is being received, false if the
      * node must free it, empty if there is none.
      */
-    Optional<Boolean> isIncoming(String vmId, String nodeId) {
+    public Optional<Boolean> isIncoming(String vmId, String nodeId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT incoming FROM vm_disks_elsewhere WHERE vm_id = :vm AND node_id = :node")
                 .bind("vm", vmId)
@@ -236,7 +241,7 @@ public final class VmOperations {
     }
 
     /** Returns the VMs that are being created from a template. */
-    List<String> creatingFrom(String templateId) {
+    public List<String> creatingFrom(String templateId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT vm_id FROM operations WHERE status = 'running' AND source_id = :id ORDER BY vm_id")
                 .bind("id", templateId)
@@ -245,7 +250,7 @@ public final class VmOperations {
     }
 
     /** Returns the snapshot even if it is deleted. */
-    Optional<VmSnapshot> snapshot(String vmId, String snapshotId) {
+    public Optional<VmSnapshot> snapshot(String vmId, String snapshotId) {
         return state.read(handle -> handle.createQuery("SELECT * FROM vm_snapshots WHERE id = :id AND vm_id = :vm")
                 .bind("id", snapshotId)
                 .bind("vm", vmId)
@@ -253,7 +258,7 @@ public final class VmOperations {
                 .findOne());
     }
 
-    Optional<VmSnapshot> newestSnapshot(String vmId) {
+    public Optional<VmSnapshot> newestSnapshot(String vmId) {
         return state.read(handle -> handle.createQuery("""
             SELECT * FROM vm_snapshots WHERE vm_id = :vm AND status = 'succeeded' AND deleted_at IS NULL
             ORDER BY created_at DESC, id DESC LIMIT 1\
@@ -276,5 +281,13 @@ public final class VmOperations {
                 .forEach(each -> out.computeIfAbsent(each.getKey(), vm -> new ArrayList<>())
                         .add(each.getValue()));
         return out;
+    }
+
+    public static ListQuery list() {
+        return ListQuery.of("operations");
+    }
+
+    public static ListQuery listSnapshots(String vmId) {
+        return ListQuery.of("vm_snapshots").equal("vm_id", vmId);
     }
 }

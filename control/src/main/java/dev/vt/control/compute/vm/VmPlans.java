@@ -5,6 +5,14 @@ import dev.vt.api.node.DataDisk;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.VmBackupJob;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.compute.vm.state.VmAbsence;
+import dev.vt.control.compute.vm.state.VmDecider;
+import dev.vt.control.compute.vm.state.VmDefinition;
+import dev.vt.control.compute.vm.state.VmImage;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmOperation;
+import dev.vt.control.compute.vm.state.VmRestore;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.Disks;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.images.ImageReference;
@@ -180,7 +188,7 @@ public final class VmPlans {
 
     private static PlannedVm.DesiredState desired(Vm vm) {
         // A VM that left this node after the restored backup must not start here a second time.
-        if (vm.restore() != null || RestoredVms.isAway(vm.reasonCode())) {
+        if (vm.restore() != null || VmAbsence.isAway(vm.reasonCode())) {
             return PlannedVm.DesiredState.STOPPED;
         }
         return switch (vm.status()) {

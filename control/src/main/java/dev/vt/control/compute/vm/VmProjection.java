@@ -1,5 +1,12 @@
 package dev.vt.control.compute.vm;
 
+import dev.vt.control.compute.vm.state.VmDecider;
+import dev.vt.control.compute.vm.state.VmDefinition;
+import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmPlacementSettings;
+import dev.vt.control.compute.vm.state.VmState;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.control.framework.resource.JsonColumns;
@@ -18,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maintains the core view {@code vms} from {@code vm.*} events, using {@link VmDecider#evolve} for the state changes.
  */
-final class VmProjection implements Projection {
+public final class VmProjection implements Projection {
     private static final AggregateTable VMS = AggregateTable.of(
                     "vms",
                     "name text COLLATE \"C\" NOT NULL",

@@ -1,6 +1,8 @@
 package dev.vt.control.compute.vm;
 
 import dev.vt.control.cluster.membership.ClusterCondition;
+import dev.vt.control.compute.vm.state.BackupSchedule;
+import dev.vt.control.compute.vm.state.RestorePoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -42,7 +44,7 @@ public record VmProtection(
     }
 
     /** Returns the condition of a VM whose backups are overdue. */
-    Optional<ClusterCondition> condition(String vmId, String name) {
+    public Optional<ClusterCondition> condition(String vmId, String name) {
         if (!overdue) {
             return Optional.empty();
         }

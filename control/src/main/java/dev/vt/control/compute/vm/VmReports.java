@@ -2,6 +2,9 @@ package dev.vt.control.compute.vm;
 
 import dev.vt.api.proto.JobStatus;
 import dev.vt.api.proto.VmStatus;
+import dev.vt.control.compute.vm.state.VmCommand;
+import dev.vt.control.compute.vm.state.VmDecider;
+import dev.vt.control.compute.vm.state.VmEvent;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.transport.machineapi.Sources;
 import dev.vt.control.transport.machineapi.Sources.StatusIntake.Taken;
@@ -36,7 +39,7 @@ public final class VmReports implements Sources.VmIntake {
     /** As for instances, a follower leaves a first report to the leader and forwards a repeated one. */
     @Override
     public Taken report(String nodeId, VmStatus reported, boolean again) {
-        Optional<VmCommand.Report> report = dev.vt.control.compute.vm.VmStatus.of(reported.getStatus())
+        Optional<VmCommand.Report> report = dev.vt.control.compute.vm.state.VmStatus.of(reported.getStatus())
                 .map(status -> new VmCommand.Report(
                         reported.getRunEpoch(),
                         status,
@@ -117,7 +120,7 @@ public final class VmReports implements Sources.VmIntake {
 
     private SystemMutations.Outcome append(String nodeId, String vmId, VmCommand.Report report) {
         return mutations.run(new Actor("node", nodeId), draft -> {
-            if (report.status() == dev.vt.control.compute.vm.VmStatus.DELETED && mustFreeDisk(vmId, nodeId)) {
+            if (report.status() == dev.vt.control.compute.vm.state.VmStatus.DELETED && mustFreeDisk(vmId, nodeId)) {
                 vms.find(vmId).ifPresent(vm -> {
                     draft.expect(vm.key(), vm.row().resourceVersion());
                     Vm.decide(draft, vm.id(), vm.state(), new VmCommand.Free(nodeId));
@@ -130,7 +133,7 @@ public final class VmReports implements Sources.VmIntake {
                 draft.expect(vm.key(), vm.row().resourceVersion());
                 boolean isChange =
                         draft.decided(VmDecider.decide(vm.state(), report), event -> Vm.encode(vm.id(), event));
-                if (isChange && report.status() == dev.vt.control.compute.vm.VmStatus.DELETED) {
+                if (isChange && report.status() == dev.vt.control.compute.vm.state.VmStatus.DELETED) {
                     draft.require(new Precondition.ReleaseAll(vm.key()));
                 }
             });

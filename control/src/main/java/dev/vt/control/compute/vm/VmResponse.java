@@ -5,6 +5,13 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.ALWAYS;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.compute.vm.state.VmDefinition;
+import dev.vt.control.compute.vm.state.VmDesired;
+import dev.vt.control.compute.vm.state.VmImage;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmOperation;
+import dev.vt.control.compute.vm.state.VmPlacementSettings;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.scheduler.view.Resources;
 import java.time.Instant;
@@ -18,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param status a {@link VmStatus}, or {@code unknown} while its node does not report
  * @param driver the driver that runs it, or before its first start the requested one
  */
-record VmResponse(
+public record VmResponse(
         @JsonUnwrapped AggregateRow row,
         @JsonUnwrapped Definition definition,
         @JsonInclude(ALWAYS) @Nullable String policy,
@@ -72,14 +79,14 @@ record VmResponse(
     record Operation(String id, VmOperation.Kind kind) {}
 
     /** A template in the API. */
-    record Template(
+    public record Template(
             @JsonUnwrapped AggregateRow row,
             @JsonUnwrapped Definition definition,
             String status,
             @JsonInclude(ALWAYS) @Nullable String reasonCode,
             @JsonInclude(ALWAYS) @Nullable String nodeId,
             @JsonInclude(ALWAYS) @Nullable String sourceId) {
-        static Template of(Vm vm) {
+        public static Template of(Vm vm) {
             VmLocation place = vm.place();
             return new Template(
                     vm.row(),

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param consistency {@code application}: the file system was consistent; {@code crash}: as after a power loss; null
  *     until it is complete
  */
-record VmSnapshot(
+public record VmSnapshot(
         AggregateRow row,
         String vmId,
         @Nullable String note,
         String status,
         long sizeBytes,
         @Nullable String consistency) {
-    static VmSnapshot of(ResultSet row) throws SQLException {
+    public static VmSnapshot of(ResultSet row) throws SQLException {
         return new VmSnapshot(
                 AggregateRow.of(row),
                 row.getString("vm_id"),
@@ -30,11 +30,11 @@ record VmSnapshot(
                 row.getString("consistency"));
     }
 
-    boolean isComplete() {
+    public boolean isComplete() {
         return status.equals(VmOperationProjection.SUCCEEDED) && !row.deleted();
     }
 
-    ObjectNode json() {
+    public ObjectNode json() {
         return row.json()
                 .put("vm_id", vmId)
                 .put("note", note)

@@ -2,6 +2,9 @@ package dev.vt.control.compute.vm;
 
 import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.cluster.metric.ServerMetrics.Reading;
+import dev.vt.control.compute.vm.state.VmLocation;
+import dev.vt.control.compute.vm.state.VmRestore;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.fleet.recovery.Recoveries;
 import dev.vt.control.framework.resource.ListQuery;
@@ -50,7 +53,7 @@ public final class VmViews {
     }
 
     /** Returns a query over all VMs with the additional column {@code shown_status}. */
-    ListQuery listQuery() {
+    public ListQuery listQuery() {
         ListQuery query = ListQuery.of(SHOWN);
         shownParameters().forEach(query::bind);
         return query;
@@ -111,7 +114,7 @@ public final class VmViews {
     }
 
     /** Returns one condition per highly available VM that waits for its restart, unless its status is unknown. */
-    List<ClusterCondition> waitingRestarts() {
+    public List<ClusterCondition> waitingRestarts() {
         return Vms.highlyAvailable(handle).stream()
                 .filter(this::waitsForRestart)
                 .limit(MAX_CONDITIONS)
@@ -138,7 +141,7 @@ public final class VmViews {
     }
 
     /** Returns one condition per VM whose status is unknown. */
-    List<ClusterCondition> unavailable() {
+    public List<ClusterCondition> unavailable() {
         return outages.keySet().stream()
                 .flatMap(nodeId -> on(nodeId).stream())
                 .filter(vm -> outage(vm).isPresent())

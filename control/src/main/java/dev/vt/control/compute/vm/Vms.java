@@ -2,11 +2,16 @@ package dev.vt.control.compute.vm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.cluster.membership.ClusterCondition;
+import dev.vt.control.compute.vm.state.BackupSchedule;
+import dev.vt.control.compute.vm.state.RestorePoint;
+import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmImage;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.compute.vmdisk.Disks;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -54,11 +59,11 @@ public final class Vms {
     }
 
     /** Whether every server supports VMs. */
-    boolean supported() {
+    public boolean supported() {
         return featureLevel.getAsInt() >= LEVEL;
     }
 
-    static Problem unsupported() {
+    public static Problem unsupported() {
         return Problem.of(ErrorCode.NOT_SUPPORTED, "not all servers support VMs yet")
                 .withHint("finish upgrading the servers");
     }
@@ -84,7 +89,7 @@ public final class Vms {
         return new VmViews(handle, ha);
     }
 
-    ObjectNode show(Handle handle, VmViews views, Vm vm) {
+    public ObjectNode show(Handle handle, VmViews views, Vm vm) {
         return RecordJson.write(VmResponse.of(vm, views.status(vm), views.ha(vm), protection(handle, vm)));
     }
 
@@ -118,7 +123,8 @@ public final class Vms {
      *
      * @return false if the schedule is unchanged
      */
-    boolean scheduleBackups(Draft draft, String vmId, @Nullable BackupSchedule old, @Nullable BackupSchedule wanted) {
+    public boolean scheduleBackups(
+            Draft draft, String vmId, @Nullable BackupSchedule old, @Nullable BackupSchedule wanted) {
         if (Objects.equals(old, wanted)) {
             return false;
         }
@@ -134,7 +140,7 @@ public final class Vms {
      *
      * @return false if it is unchanged
      */
-    boolean setHa(Draft draft, String vmId, @Nullable Fencing old, @Nullable Fencing wanted) {
+    public boolean setHa(Draft draft, String vmId, @Nullable Fencing old, @Nullable Fencing wanted) {
         if (old == wanted) {
             return false;
         }
@@ -219,7 +225,7 @@ public final class Vms {
     }
 
     /** Returns the VMs that wait for a node. The largest come first, because they are the hardest to place. */
-    List<Vm> waiting() {
+    public List<Vm> waiting() {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM vms WHERE status = 'scheduling' ORDER BY memory_bytes DESC, id")
                 .map((row, context) -> Vm.of(row))
@@ -227,11 +233,11 @@ public final class Vms {
     }
 
     /** Returns the VMs and templates that are not completely deleted, sorted by id. */
-    List<Vm> all() {
+    public List<Vm> all() {
         return state.read(Vms::all);
     }
 
-    static List<Vm> all(Handle handle) {
+    public static List<Vm> all(Handle handle) {
         return handle.createQuery("SELECT * FROM vms WHERE status <> 'deleted' ORDER BY id")
                 .map((row, context) -> Vm.of(row))
                 .list();
@@ -272,7 +278,7 @@ public final class Vms {
     }
 
     /** Returns the attached data disks, sorted by slot. */
-    List<Disk> disks(String vmId) {
+    public List<Disk> disks(String vmId) {
         return state.read(handle -> Disks.attached(handle, vmId));
     }
 
@@ -314,5 +320,9 @@ public final class Vms {
                 .bind("node", nodeId)
                 .mapTo(String.class)
                 .set();
+    }
+
+    public static ListQuery listTemplates() {
+        return ListQuery.of("vms").equal("template", true);
     }
 }

@@ -1,5 +1,8 @@
 package dev.vt.control.compute.vm;
 
+import dev.vt.control.compute.vm.state.VmCommand;
+import dev.vt.control.compute.vm.state.VmDecider;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;

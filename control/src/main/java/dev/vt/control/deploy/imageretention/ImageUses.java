@@ -2,10 +2,10 @@ package dev.vt.control.deploy.imageretention;
 
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.release.Releases;
-import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.compute.task.Tasks;
-import dev.vt.control.compute.vm.VmImage;
 import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vm.state.VmImage;
 import dev.vt.control.deploy.rollout.Deploys;
 import dev.vt.control.storage.vmbackup.VmBackups;
 import dev.vt.images.ImageReference;

@@ -7,7 +7,6 @@ import dev.vt.control.apps.release.ImageLookup;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.apps.secret.Secrets;
-import dev.vt.control.compute.placement.DeployFeasibility;
 import dev.vt.control.compute.placement.GroupStatuses;
 import dev.vt.control.compute.task.Tasks;
 import dev.vt.control.framework.http.Endpoint;

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * Builds the spans of a deploy's trace, except those of its instances, which {@code compute.placement} adds. They hold
+ * Builds the spans of a deploy's trace, except those of its instances, which {@code compute.instance} adds. They hold
  * ids and reason codes, and no text from users. Pure.
  */
 final class DeploySpans {

@@ -9,7 +9,6 @@ import dev.vt.control.apps.release.ReleaseImage;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.apps.secret.SecretVersion;
 import dev.vt.control.apps.secret.Secrets;
-import dev.vt.control.compute.placement.DeployFeasibility;
 import dev.vt.control.compute.task.Tasks;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;

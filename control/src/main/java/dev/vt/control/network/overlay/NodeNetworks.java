@@ -9,7 +9,7 @@ import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.cluster.metadata.Clusters;
-import dev.vt.control.compute.placement.EnvMembers;
+import dev.vt.control.compute.instance.EnvMembers;
 import dev.vt.control.compute.vm.VmPlans;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vmnetwork.VmNetworks;

@@ -1,7 +1,7 @@
 package dev.vt.control.network.overlay;
 
 import dev.vt.control.cluster.config.section.NetworkSection;
-import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.Access;

@@ -5,7 +5,7 @@ import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
-import dev.vt.control.compute.placement.Backends;
+import dev.vt.control.compute.instance.Backends;
 import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.framework.http.Access;

@@ -1,6 +1,6 @@
 package dev.vt.control.network.route;
 
-import dev.vt.control.compute.placement.Backends;
+import dev.vt.control.compute.instance.Backends;
 import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.framework.http.Access;

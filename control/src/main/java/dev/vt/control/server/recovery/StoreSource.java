@@ -4,7 +4,7 @@ import dev.vt.api.node.BackupStore;
 import dev.vt.control.cluster.backup.BackupFormatException;
 import dev.vt.control.cluster.continuousbackup.StoredBackup;
 import dev.vt.control.cluster.objectstore.ObjectStore;
-import dev.vt.control.storage.job.BackupStores;
+import dev.vt.control.storage.volumebackup.BackupStores;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.vt.control.compute.vm.Vm;
-import dev.vt.control.compute.vm.VmLocation;
 import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;

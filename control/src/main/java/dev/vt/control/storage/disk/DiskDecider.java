@@ -1,7 +1,7 @@
 package dev.vt.control.storage.disk;
 
 import dev.vt.api.node.DataDisk;
-import dev.vt.control.compute.vm.VmStatus;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.compute.vmdisk.DiskEvent;
 import dev.vt.control.storage.pool.NodePools;

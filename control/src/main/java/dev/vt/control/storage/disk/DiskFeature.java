@@ -2,8 +2,8 @@ package dev.vt.control.storage.disk;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.compute.vm.Vm;
-import dev.vt.control.compute.vm.VmStatus;
 import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.compute.vmdisk.DiskEvent;
 import dev.vt.control.compute.vmdisk.DiskProjection;

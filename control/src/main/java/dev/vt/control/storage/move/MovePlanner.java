@@ -1,6 +1,6 @@
 package dev.vt.control.storage.move;
 
-import dev.vt.control.storage.job.VolumeJobs;
+import dev.vt.control.storage.volumebackup.VolumeJobs;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

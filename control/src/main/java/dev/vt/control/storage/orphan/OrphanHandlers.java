@@ -3,8 +3,8 @@ package dev.vt.control.storage.orphan;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.DataDisk;
 import dev.vt.api.node.NodeHoldings;
-import dev.vt.control.compute.vm.RestoredVms;
 import dev.vt.control.compute.vm.Vm;
+import dev.vt.control.compute.vm.state.VmAbsence;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -175,7 +175,7 @@ final class OrphanHandlers {
         Vm known = workloads.vms().find(orphan.resourceId()).orElse(null);
         if (known == null) {
             workloads.restoredVms().adopt(draft, orphan.nodeId(), held, name);
-        } else if (!RestoredVms.isAway(known.reasonCode()) || known.row().deleted()) {
+        } else if (!VmAbsence.isAway(known.reasonCode()) || known.row().deleted()) {
             draft.refuse(Problem.of(
                             ErrorCode.INVALID_STATE,
                             "this is an outdated copy: VM " + known.name() + " is on another node or was deleted")

@@ -6,7 +6,8 @@ import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.compute.vm.RestoredVms;
 import dev.vt.control.compute.vm.Vm;
-import dev.vt.control.compute.vm.VmStatus;
+import dev.vt.control.compute.vm.state.VmAbsence;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.compute.vmdisk.RestoredDisks;
 import dev.vt.control.fleet.node.Node;
@@ -129,14 +130,14 @@ final class RecoveryReconciler implements Reconciler {
 
         private void compare(Vm vm) {
             String home = vm.place() == null ? null : vm.place().nodeId();
-            boolean confirmed = !RestoredVms.isAway(vm.reasonCode())
+            boolean confirmed = !VmAbsence.isAway(vm.reasonCode())
                     && withheld.stream().noneMatch(each -> each.node().id().equals(home))
                     && recovery.completed();
             RestoredVms vms = workloads.restoredVms();
             Verdict verdict = VmWhereabouts.decide(
                     new VmWhereabouts.Logged(vm.id(), home, vm.runEpoch(), vm.diskExists(), confirmed), reported);
             // A copy that was found earlier is not in this pass once its node receives plans, and it still is the VM.
-            boolean foundEarlier = RestoredVms.MOVED.equals(vm.reasonCode())
+            boolean foundEarlier = VmAbsence.MOVED.equals(vm.reasonCode())
                     && open.stream()
                             .anyMatch(orphan ->
                                     orphan.resourceId().equals(vm.id()) && !reported.containsKey(orphan.nodeId()));
@@ -297,8 +298,7 @@ final class RecoveryReconciler implements Reconciler {
                 workloads
                         .vms()
                         .find(orphan.resourceId())
-                        .filter(vm ->
-                                orphan.reason() == Orphan.Reason.MOVED && RestoredVms.MOVED.equals(vm.reasonCode()))
+                        .filter(vm -> orphan.reason() == Orphan.Reason.MOVED && VmAbsence.MOVED.equals(vm.reasonCode()))
                         .ifPresent(vm -> workloads.restoredVms().copyDeleted(draft, vm));
             });
         }

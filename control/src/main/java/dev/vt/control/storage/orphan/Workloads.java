@@ -1,6 +1,6 @@
 package dev.vt.control.storage.orphan;
 
-import dev.vt.control.compute.placement.RestoredInstances;
+import dev.vt.control.compute.instance.RestoredInstances;
 import dev.vt.control.compute.vm.RestoredVms;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vmdisk.RestoredDisks;

@@ -1,9 +1,9 @@
 package dev.vt.control.storage.vmbackup;
 
-import dev.vt.control.compute.vm.RestorePoint.SavedDisk;
 import dev.vt.control.compute.vm.Vm;
-import dev.vt.control.compute.vm.VmOperation;
-import dev.vt.control.compute.vm.VmStatus;
+import dev.vt.control.compute.vm.state.RestorePoint.SavedDisk;
+import dev.vt.control.compute.vm.state.VmOperation;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.compute.vmdisk.Disks;
 import java.time.Instant;

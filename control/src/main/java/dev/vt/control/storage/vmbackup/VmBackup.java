@@ -1,7 +1,7 @@
 package dev.vt.control.storage.vmbackup;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.vt.control.compute.vm.RestorePoint;
+import dev.vt.control.compute.vm.state.RestorePoint;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.AggregateRow;

@@ -1,10 +1,10 @@
 package dev.vt.control.storage.vmbackup;
 
 import dev.vt.control.cluster.config.ClusterConfig;
-import dev.vt.control.compute.vm.BackupSchedule;
 import dev.vt.control.compute.vm.DrillVms;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vm.state.BackupSchedule;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Refusals;

@@ -1,6 +1,6 @@
 package dev.vt.control.storage.vmbackup;
 
-import dev.vt.control.compute.vm.RestorePoint.SavedDisk;
+import dev.vt.control.compute.vm.state.RestorePoint.SavedDisk;
 import dev.vt.control.framework.json.Schema.Name;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.OneOf;

@@ -1,8 +1,8 @@
 package dev.vt.control.storage.vmbackup;
 
 import dev.vt.api.node.VmBackupJob;
-import dev.vt.control.compute.vm.VmOperation;
-import dev.vt.control.compute.vm.VmStatus;
+import dev.vt.control.compute.vm.state.VmOperation;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.storage.backuppolicy.Attempt;
 import dev.vt.control.storage.backuppolicy.BackupKind;
 import dev.vt.control.storage.backuppolicy.BackupPlanner;

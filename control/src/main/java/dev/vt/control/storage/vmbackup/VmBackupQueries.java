@@ -2,9 +2,9 @@ package dev.vt.control.storage.vmbackup;
 
 import dev.vt.api.node.VmBackupJob;
 import dev.vt.control.cluster.config.ConfigWatch;
-import dev.vt.control.compute.vm.RestorePoint;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.VmBackupLookup;
+import dev.vt.control.compute.vm.state.RestorePoint;
 import dev.vt.control.framework.overview.RunningOperation;
 import dev.vt.control.framework.overview.Subject;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.vt.control.storage.volume;
 
 import dev.vt.control.apps.env.Env;
-import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;

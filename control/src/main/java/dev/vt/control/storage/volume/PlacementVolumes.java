@@ -1,7 +1,7 @@
 package dev.vt.control.storage.volume;
 
 import dev.vt.api.node.WorkloadSpec;
-import dev.vt.control.compute.placement.VolumeLookup;
+import dev.vt.control.compute.instance.VolumeLookup;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.cluster.config.section.StorageSection;
-import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.overview.OverviewSource;

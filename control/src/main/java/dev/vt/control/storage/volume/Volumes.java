@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.cluster.config.section.StorageSection;
-import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;

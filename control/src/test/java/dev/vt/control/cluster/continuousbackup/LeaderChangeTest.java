@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.server.Catalogue;
-import dev.vt.control.storage.job.BackupStores;
+import dev.vt.control.storage.volumebackup.BackupStores;
 import dev.vt.control.testing.RaftServers;
 import dev.vt.kernel.Json;
 import dev.vt.testkit.TestDatabase;

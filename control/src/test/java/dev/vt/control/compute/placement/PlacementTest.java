@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.compute.instance.Backends;
+import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;

@@ -2,10 +2,10 @@ package dev.vt.control.storage.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.control.storage.job.VolumeJobs.Outcome;
 import dev.vt.control.storage.move.MovePlanner.Facts;
 import dev.vt.control.storage.move.MovePlanner.Next;
 import dev.vt.control.storage.move.MovePlanner.Next.Act;
+import dev.vt.control.storage.volumebackup.VolumeJobs.Outcome;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.vt.control.storage.vmbackup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.control.compute.vm.RestorePoint.SavedDisk;
-import dev.vt.control.compute.vm.VmOperation;
-import dev.vt.control.compute.vm.VmStatus;
+import dev.vt.control.compute.vm.state.RestorePoint.SavedDisk;
+import dev.vt.control.compute.vm.state.VmOperation;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.storage.backuppolicy.BackupPolicy;
 import dev.vt.control.storage.backuppolicy.PolicySettings;

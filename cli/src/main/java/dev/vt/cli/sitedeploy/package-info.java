@@ -1,5 +1,0 @@
-/** The subcommands of {@code vt sites} for an environment's code: deploys, updates, rollbacks, releases and health. */
-@NullMarked
-package dev.vt.cli.sitedeploy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@code vt sites hosts}: the machines that run WordPress sites. */
-@NullMarked
-package dev.vt.cli.sitehost;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,41 @@
+package dev.vt.control.compute.workload;
+
+import dev.vt.manifest.EffectiveManifest;
+import dev.vt.manifest.Manifest;
+import dev.vt.manifest.ProcessSpec;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The main port of a process, and whether start-up waits for its ports. Pure.
+ *
+ * @param main the value of {@code PORT}; null if the process declares no port
+ * @param awaited whether readiness waits for the ports when there is no health check. It does not for releases stored
+ *     before that rule existed: they may declare a port and never listen, and their replacement instances must still
+ *     become ready.
+ */
+record ProcessPorts(@Nullable Integer main, boolean awaited) {
+    static final ProcessPorts NONE = new ProcessPorts(null, false);
+
+    /** The main port is the first declared among the routed ports, else the health check's, else the first declared. */
+    static ProcessPorts of(Manifest manifest, EffectiveManifest effective, ProcessSpec process) {
+        Optional<Integer> first = manifest.firstPort(process.name());
+        List<Integer> declared = Stream.concat(
+                        first.stream(), process.ports().stream().map(ProcessSpec.Port::internal))
+                .toList();
+        List<Integer> routed =
+                Objects.requireNonNullElse(effective.routes(), List.<EffectiveManifest.RouteSpec>of()).stream()
+                        .filter(route -> route.process().equals(process.name()))
+                        .map(EffectiveManifest.RouteSpec::port)
+                        .toList();
+        Optional<Integer> main = declared.stream()
+                .filter(routed::contains)
+                .findFirst()
+                .or(() -> Optional.ofNullable(process.health()).map(ProcessSpec.Health::port))
+                .or(() -> declared.stream().findFirst());
+        return new ProcessPorts(main.orElse(null), first.isPresent());
+    }
+}

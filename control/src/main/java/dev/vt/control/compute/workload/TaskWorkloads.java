@@ -1,0 +1,47 @@
+package dev.vt.control.compute.workload;
+
+import dev.vt.api.node.RunOnce;
+import dev.vt.manifest.ProcessSpec;
+import java.util.List;
+
+/** Derives what a task's instance runs from the process that the task borrows its settings from. Pure. */
+public final class TaskWorkloads {
+    private TaskWorkloads() {}
+
+    /**
+     * Returns the process without ports, health check and volumes, to be started at most once.
+     *
+     * @param argv replaces the image's CMD, and the process's {@code command}, {@code args} and {@code prestart}; empty: these stay
+     */
+    public static EffectiveProcess.Found of(EffectiveProcess.Found found, List<String> argv) {
+        ProcessSpec process = found.process();
+        boolean own = argv.isEmpty();
+        ProcessSpec task = new ProcessSpec(
+                process.name(),
+                own ? process.command() : null,
+                own ? process.args() : argv,
+                process.schedule(),
+                process.scheduleTimeoutSeconds(),
+                process.workdir(),
+                process.user(),
+                process.vars(),
+                own ? process.prestart() : List.of(),
+                process.resources(),
+                process.scaling(),
+                new ProcessSpec.Restart(RunOnce.POLICY, null, process.restart().backoffSeconds()),
+                List.of(),
+                null,
+                List.of(),
+                process.secretsRequired(),
+                process.secretsEnv(),
+                process.secretsFiles(),
+                process.stop(),
+                process.stopSignalFromImage(),
+                process.placement(),
+                process.deploy(),
+                process.pullAlways(),
+                process.settings());
+        return new EffectiveProcess.Found(
+                task, found.imageRef(), found.imageDigest(), found.platforms(), found.manifestHash());
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.storage.job;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.storage.volumebackup;
+
+import org.jspecify.annotations.NullMarked;
