@@ -28,6 +28,11 @@ final class PagePurge
         foreach (self::ACTIONS as $action) {
             add_action($action, $this->schedule(...));
         }
+        // A saved settings page may have put the site behind a password.
+        if (defined('WP_ADMIN') && !defined('DOING_AJAX') && ($_SERVER['REQUEST_METHOD'] ?? '') === 'POST') {
+            add_action('added_option', $this->scheduleIfSetting(...));
+            add_action('updated_option', $this->scheduleIfSetting(...));
+        }
         add_action('transition_post_status', function (string $new, string $old, \WP_Post $post): void {
             if ($new === 'publish' || $old === 'publish') {
                 $this->scheduleIfVisible($post);
@@ -38,6 +43,13 @@ final class PagePurge
                 $this->scheduleIfVisible($post);
             }
         }, 10, 2);
+    }
+
+    private function scheduleIfSetting(mixed $option): void
+    {
+        if (!preg_match('/^(cron$|_)/', (string) $option) && did_action('init') && current_user_can('manage_options')) {
+            $this->schedule();
+        }
     }
 
     private function scheduleIfVisible(\WP_Post $post): void

@@ -28,6 +28,10 @@ if (defined('VT_REDIS_USER') && !VT_REHEARSAL) {
 if (VT_PAGE_CACHE && !VT_REHEARSAL) {
     require __DIR__ . '/PagePurge.php';
     (new Vt\PagePurge())->register();
+    if (PHP_SAPI !== 'cli' && ($_SERVER['VT_UNCACHEABLE'] ?? '') !== '1') {
+        require __DIR__ . '/PageCachePolicy.php';
+        (new Vt\PageCachePolicy())->register();
+    }
 }
 
 if (isset($_SERVER['VT_LOGIN'])) {
