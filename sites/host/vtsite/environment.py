@@ -65,7 +65,7 @@ def remove(env: Env) -> None:
     services.nginx().install(layout.user, None)
     _configure_cron(env, False)
     services.fpm().install(layout.user, None)
-    for path in (layout.authorized_keys, layout.htpasswd, layout.fpm_socket, layout.fpm_status_socket):
+    for path in (layout.authorized_keys, layout.htpasswd, layout.fpm_socket, layout.fpm_status_socket, layout.htaccess_socket):
         path.unlink(missing_ok=True)
     if _user_exists(layout.user):
         # Signal -1 reaches every process of the sending user: SSH sessions and whatever the site has started.
@@ -74,7 +74,7 @@ def remove(env: Env) -> None:
     database.remove(env)
     for hostname in render.hostnames(env):
         certificates.delete(hostname.name)
-    for directory in (layout.root, layout.page_cache):
+    for directory in (layout.root, layout.page_cache, layout.htaccess_cache):
         files.remove_tree(directory)
     if _user_exists(layout.user):
         with files.lock("users"):
@@ -106,6 +106,7 @@ def _create_directories(layout: Layout) -> None:
     files.directory(layout.logs, 0o750, group=layout.user)
     files.directory(layout.tmp, 0o700, layout.user)
     files.directory(layout.page_cache, 0o700, NGINX_USER)
+    files.directory(layout.htaccess_cache, 0o700, NGINX_USER)
     if not layout.home.exists():
         files.directory(layout.home, 0o700, layout.user)
         process.run(["ln", "-s", layout.current, layout.shared, layout.logs, layout.home], layout.user)

@@ -75,6 +75,8 @@ class Layout:
         self.fpm_socket = Path(f"/run/php/{self.user}.sock")
         # Answers FastCGI requests for /status even when every worker is busy.
         self.fpm_status_socket = Path(f"/run/php/{self.user}-status.sock")
+        self.htaccess_socket = Path(f"/run/php/{self.user}-htaccess.sock")
+        self.htaccess_cache = PAGE_CACHES / f"{self.user}-htaccess"
         self.cron_service = f"vt-cron-{self.user}.service"
         self.cron_timer = f"vt-cron-{self.user}.timer"
         self.authorized_keys = CONFIG / "ssh" / self.user

@@ -45,7 +45,7 @@ def _units() -> list[Unit]:
         Unit("mariadb", "restart", ("/etc/mysql/mariadb.conf.d/90-vt.cnf",)),
         Unit("redis-server", "restart", ("/etc/redis/redis.conf",)),
         Unit(fpm.unit, "reload-or-restart", (f"{fpm.directory}/www.conf", f"{fpm.directory.parent}/conf.d/90-vt.ini"), fpm.test_command),
-        Unit(nginx.unit, "reload-or-restart", ("/etc/nginx/conf.d/00-vt.conf", "/etc/nginx/snippets/vt-site.conf"), nginx.test_command),
+        Unit(nginx.unit, "reload-or-restart", ("/etc/nginx/conf.d/00-vt.conf",), nginx.test_command),
         Unit("vt-purge.socket", "restart", ("/etc/systemd/system/vt-purge.socket", "/etc/systemd/system/vt-purge.service")),
         Unit("certbot.timer", "start"),
     ]

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 import jinja2
 
+from vtsite import migration_tools
 from vtsite.credentials import Credentials
 from vtsite.errors import StepError
 from vtsite.layout import INSTALLED_PACKAGE, PACKAGE, Layout
@@ -49,7 +50,8 @@ def hostnames(env: Env) -> list[Hostname]:
 
 def nginx(env: Env, bypass_token: str, certificates: Mapping[str, Path], ipv6: bool) -> str:
     """`certificates` has certbot's directory for each host name that is served over HTTPS."""
-    return _render("nginx.conf", env, hostnames=hostnames(env), bypass_token=bypass_token, certificates=certificates, ipv6=ipv6)
+    values = {"hostnames": hostnames(env), "migration_files": migration_tools.PATTERN}
+    return _render("nginx.conf", env, bypass_token=bypass_token, certificates=certificates, ipv6=ipv6, **values)
 
 
 def fpm_pool(env: Env) -> str:

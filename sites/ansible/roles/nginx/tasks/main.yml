@@ -10,7 +10,6 @@
     dest: "{{ item.dest }}"
     mode: "0644"
   loop:
-    - {src: site.conf, dest: /etc/nginx/snippets/vt-site.conf}
     - {src: logrotate.conf, dest: /etc/logrotate.d/vt-sites}
     - {src: vt-purge.socket, dest: /etc/systemd/system/vt-purge.socket}
     - {src: vt-purge.service, dest: /etc/systemd/system/vt-purge.service}
