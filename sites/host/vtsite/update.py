@@ -75,7 +75,9 @@ class _Candidate:
             try:
                 self._packages[component.update] = self._download(component)
             except StepError as error:
-                if error.transient or error.code == "disk_full" or not selection.all:
+                # An outage of wordpress.org affects most updates, so the job is retried. That of one vendor must not hold back the others.
+                official = (component.package or "").startswith(ctx.settings.wordpress_downloads_url.rstrip("/") + "/")
+                if (error.transient and official) or error.code == "disk_full" or not selection.all:
                     raise
                 ctx.log(f"skipping {error.message}")
                 skipped.append(Omitted(component.update, error.message))
@@ -125,10 +127,9 @@ class _Candidate:
         tree = files.directory(self._ctx.work / "packages") / f"{component.kind}-{checked_name(component.name)}"
         files.remove_tree(tree)
         try:
-            package = downloads.fetch(component.package, self._ctx.work / "package.zip")
+            package = downloads.fetch(component.package, self._ctx.work / "package.zip", secret=True)
         except StepError as error:
-            message = f"{label}: {error.message.replace(component.package, component.package.partition('?')[0])}"
-            raise StepError(error.code, message, error.fix, error.transient) from None
+            raise StepError(error.code, f"{label}: {error.message}", error.fix, error.transient) from None
         archive.extract(package, tree, label)
         entries = list(tree.iterdir())
         return entries[0] if len(entries) == 1 and entries[0].is_dir() else tree
