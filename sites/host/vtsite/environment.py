@@ -5,7 +5,7 @@ import hashlib
 import pwd
 from pathlib import Path
 
-from vtsite import certificates, credentials, database, files, object_cache, page_cache, process, render, services
+from vtsite import certificates, credentials, database, files, mail, object_cache, outbound, page_cache, process, render, services
 from vtsite.layout import NGINX_USER, SITE_USERS_GROUP, STATE, Layout, checked_name
 from vtsite.model import Env
 from vtsite.render import Spec
@@ -30,6 +30,8 @@ def configure(env: Env, table_prefix: str | None = None, charset: str | None = N
     if env.object_cache:
         object_cache.enable(env)
     changes = [
+        outbound.configure(env),
+        mail.block(layout.user, not env.mail),
         files.write(layout.shared / "my.cnf", f"[client]\nuser={layout.user}\npassword={secrets.database_password}\n", 0o640, group=layout.user),
         files.write(layout.wp_config, render.wp_config(spec, secrets), 0o640, group=layout.user),
         files.write(layout.authorized_keys, "".join(f"{key}\n" for key in env.ssh_keys), 0o644),
@@ -70,6 +72,8 @@ def remove(env: Env) -> None:
     if _user_exists(layout.user):
         # Signal -1 reaches every process of the sending user: SSH sessions and whatever the site has started.
         process.run(["sh", "-c", "kill -KILL -1"], layout.user, check=False)
+    outbound.remove(env)
+    mail.block(layout.user, False)
     object_cache.disable(env)
     database.remove(env)
     for hostname in render.hostnames(env):

@@ -9,6 +9,7 @@ from vtsite.model import Smtp
 from vtsite.step import Context, step
 
 POSTFIX = Path("/etc/postfix")
+BLOCKED_USERS = POSTFIX / "vt-blocked-users"
 IMPLICIT_TLS_PORT = 465
 
 
@@ -16,12 +17,21 @@ IMPLICIT_TLS_PORT = 465
 def configure(ctx: Context) -> None:
     smtp = ctx.settings.smtp
     passwords = relay_passwords(smtp)
+    if not BLOCKED_USERS.exists():
+        files.write(BLOCKED_USERS, "", 0o644)
     ctx.changed = files.write(POSTFIX / "main.cf", main_cf(smtp, socket.gethostname()), 0o644)
     ctx.changed |= files.write(POSTFIX / "vt-relay-passwords", passwords)
     if ctx.changed or process.run(["postfix", "status"], check=False).returncode != 0:
         ctx.changed = True
         process.run(["systemctl", "restart", "postfix"])
         ctx.log(f"mail is sent through {smtp.host}:{smtp.port}" if smtp else "no SMTP relay is set: mail is delivered directly")
+
+
+def block(user: str, blocked: bool) -> bool:
+    """Sets whether Postfix refuses the user's messages. PHP's own settings do not reach a program that is started over SSH."""
+    with files.lock("blocked-mail-users"):
+        others = set((files.read(BLOCKED_USERS) or "").split()) - {user}
+        return files.write(BLOCKED_USERS, "".join(f"{name}\n" for name in sorted(others | {user} if blocked else others)), 0o644)
 
 
 def main_cf(smtp: Smtp | None, hostname: str) -> str:
@@ -32,6 +42,7 @@ def main_cf(smtp: Smtp | None, hostname: str) -> str:
         "alias_maps": "",
         "alias_database": "",
         "master_service_disable": "inet",
+        "authorized_submit_users": f"!{BLOCKED_USERS}, static:anyone",
         "smtp_tls_security_level": "may",
         "smtp_tls_CAfile": "/etc/ssl/certs/ca-certificates.crt",
     }

@@ -66,6 +66,11 @@ class Env:
     health_paths: tuple[str, ...] = ()
 
     @property
+    def blocks_scheduled_jobs(self) -> bool:
+        """Production without vt's cron may have an external service that requests /wp-cron.php."""
+        return self.kind is not Kind.PRODUCTION and not self.cron
+
+    @property
     def label(self) -> str:
         """The environment's name in CLI commands."""
         return self.site_slug if self.kind is Kind.PRODUCTION else f"{self.site_slug}/{self.name}"

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 import jinja2
 
-from vtsite import migration_tools
+from vtsite import migration_tools, outbound
 from vtsite.credentials import Credentials
 from vtsite.errors import StepError
 from vtsite.layout import INSTALLED_PACKAGE, PACKAGE, Layout
@@ -59,7 +59,7 @@ def fpm_pool(env: Env) -> str:
 
 
 def wp_config(spec: Spec, credentials: Credentials) -> str:
-    return _render("wp-config.php", spec.env, spec=spec, credentials=credentials)
+    return _render("wp-config.php", spec.env, spec=spec, credentials=credentials, allowed_ports=outbound.ALLOWED_SOURCE_PORTS)
 
 
 def cron_service(env: Env) -> str:

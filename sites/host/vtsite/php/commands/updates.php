@@ -18,7 +18,7 @@ return static function (array $args): array {
             CURLOPT_RETURNTRANSFER => true,
             CURLOPT_FAILONERROR => true,
             CURLOPT_TIMEOUT => 30,
-        ]);
+        ] + (defined('VT_ALLOWED_CURL_OPTIONS') ? VT_ALLOWED_CURL_OPTIONS : []));
         $body = curl_exec($curl);
         if ($body === false) {
             $message = "cannot ask {$args['api']} for updates: " . curl_error($curl);

@@ -14,6 +14,18 @@ if (VT_REHEARSAL) {
     add_filter('pre_http_request', static fn () => new WP_Error('http_request_not_executed', 'Rehearsal'), PHP_INT_MAX);
 }
 
+if (VT_REHEARSAL || defined('VT_BLOCK_SCHEDULED_JOBS')) {
+    add_filter('pre_get_ready_cron_jobs', static fn (): array => [], PHP_INT_MAX);
+    // Action Scheduler, which renews WooCommerce's subscriptions, also starts its queue from admin requests.
+    add_filter('action_scheduler_allow_async_request_runner', static fn (): bool => false, PHP_INT_MAX);
+    add_filter('action_scheduler_queue_runner_concurrent_batches', static fn (): int => 0, PHP_INT_MAX);
+}
+
+if (defined('VT_ALLOWED_CURL_OPTIONS')) {
+    // WordPress has checked these requests against WP_ACCESSIBLE_HOSTS. The firewall knows them by their source port.
+    add_action('http_api_curl', static fn ($curl) => curl_setopt_array($curl, VT_ALLOWED_CURL_OPTIONS));
+}
+
 if (($_SERVER['VT_BYPASS'] ?? '') === '1') {
     require __DIR__ . '/health-check.php';
 }
