@@ -102,6 +102,7 @@ class Settings:
     preview_domain: str | None = None
     smtp: Smtp | None = None
     dns01: Dns01 | None = None
+    trusted_proxies: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)

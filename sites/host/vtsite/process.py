@@ -67,7 +67,7 @@ def spawn(
     if user is not None:
         account = pwd.getpwnam(user)
         variables |= {"HOME": account.pw_dir, "USER": user}
-        identity = {"user": account.pw_uid, "group": account.pw_gid, "extra_groups": []}
+        identity = {"user": account.pw_uid, "group": account.pw_gid, "extra_groups": os.getgrouplist(user, account.pw_gid)}
     variables |= env or {}
     with subprocess.Popen(
         argv, stdin=stdin, stdout=stdout, stderr=stderr, cwd=cwd or "/", env=variables, umask=0o022, start_new_session=True, **identity
