@@ -2,6 +2,7 @@
 # The site host of ./dev up --sites: Debian with systemd in a container, linked to this machine by a veth pair.
 #   up      boots and provisions it, creates the site "sample", and prints the site's URL and a login link
 #   down    shuts it down; its files remain in the state directory
+#   reserve makes its address unreachable while it is down
 #   status  prints its sites, if it is running
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
@@ -17,6 +18,9 @@ hosts_marker='# vt: ./dev up --sites'
 export VT_ORG=dev
 
 running() { [ -e "/run/netns/$(host 1)" ] && sitehost_init_pid 1 >/dev/null; }
+
+# The server keeps checking a host that is down. Without this route, that traffic would follow the default route.
+reserve() { ip route replace unreachable 198.18.0.0/30 metric 4096; }
 
 boot() {
   shut_down
@@ -35,6 +39,7 @@ boot() {
 }
 
 shut_down() {
+  reserve
   [ -e "/run/netns/$(host 1)" ] || return 0
   if running; then
     say "stopping the site host"
@@ -105,6 +110,7 @@ EOF
 case "${1:-}" in
   up) start ;;
   down) shut_down ;;
+  reserve) reserve ;;
   status) ! running || { echo && vt_dev sites list; } ;;
-  *) die "usage: $0 up|down|status" ;;
+  *) die "usage: $0 up|down|reserve|status" ;;
 esac

@@ -22,6 +22,7 @@ if [ $reset = yes ]; then
   rm -rf "$state_dir"
 fi
 mkdir -p "$state_dir/logs"
+[ ! -d "$state_dir/sites" ] || scripts/local-site-host.sh reserve
 
 [ "$dist/built" -ot "$state_dir/dev.pid" ] || stop_dev "the program is new: starting server, agent and edge again"
 if ! pid=$(dev_pid); then
