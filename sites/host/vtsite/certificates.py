@@ -24,6 +24,7 @@ CERTBOT_TIMEOUT_SECONDS = 600
 class Certificate:
     issuer: str
     expires_at: str
+    issued_at: str
 
 
 def of(env: Env) -> dict[str, Path]:
@@ -40,9 +41,9 @@ def describe(hostname: str) -> Certificate | None:
     directory = find(hostname)
     if directory is None:
         return None
-    argv = ["openssl", "x509", "-noout", "-enddate", "-issuer", "-nameopt", "RFC2253", "-in", str(directory / "fullchain.pem")]
-    end, issuer = (line.partition("=")[2] for line in process.run(argv).stdout.splitlines())
-    return Certificate(issuer, datetime.fromtimestamp(ssl.cert_time_to_seconds(end), UTC).strftime("%Y-%m-%dT%H:%M:%SZ"))
+    argv = ["openssl", "x509", "-noout", "-startdate", "-enddate", "-issuer", "-nameopt", "RFC2253", "-in", str(directory / "fullchain.pem")]
+    start, end, issuer = (line.partition("=")[2] for line in process.run(argv).stdout.splitlines())
+    return Certificate(issuer, _timestamp(end), _timestamp(start))
 
 
 def obtain(hostname: str, settings: Settings) -> None:
@@ -77,6 +78,10 @@ def failure_reason(output: str) -> str:
     details = re.findall(r"^\s*Detail: (.+)$", output, re.MULTILINE)
     lines = [line for line in output.splitlines() if line.strip() and not line.startswith(("Saving debug log", "Ask for help"))]
     return " ".join(details or lines[-3:])[-process.MAX_ERROR_CHARACTERS :]
+
+
+def _timestamp(openssl_time: str) -> str:
+    return datetime.fromtimestamp(ssl.cert_time_to_seconds(openssl_time), UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def _certbot(name: str, domain: str, settings: Settings, challenge: list[str]) -> None:

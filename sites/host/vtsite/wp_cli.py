@@ -7,7 +7,7 @@ import os
 import selectors
 import subprocess
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import BinaryIO
 
@@ -25,6 +25,8 @@ HEARTBEAT_SECONDS = 5
 @dataclass(frozen=True)
 class Command:
     args: tuple[str, ...]
+    # Base64.
+    stdin: str = field(default="", repr=False)
 
 
 @step("wp_cli_install")
@@ -47,7 +49,9 @@ def install(ctx: Context) -> None:
         partial.unlink(missing_ok=True)
 
 
+# The second name makes a host whose version would ignore the input refuse the command.
 @stream("wp")
+@stream("wp_with_input")
 def run(ctx: Context, out: BinaryIO) -> None:
     """Writes one JSON object per line: `stdout` or `stderr` with base64 data, and finally `exit_code`."""
     env, layout = ctx.env, Layout(ctx.env)
@@ -55,12 +59,30 @@ def run(ctx: Context, out: BinaryIO) -> None:
         raise StepError("wp_cli_missing", f"WP-CLI is not installed on the host of {env.label}; provisioning downloads it")
     if layout.pause_flag.exists():
         raise StepError("write_pause", f"a job has paused writes to {env.label}", "try again when it has finished", transient=True)
-    argv = [*wordpress.php(env), str(PROGRAM), *ctx.params(Command).args]
+    command = ctx.params(Command)
+    argv = [*wordpress.php(env), str(PROGRAM), *command.args]
     release = layout.release(releases.require_current(env))
     _send(out, {})
-    with process.spawn(argv, layout.user, cwd=release, env={"PAGER": "cat"}, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as child:
-        _relay(child, out)
+    with open(os.memfd_create("input"), "w+b") as stdin:
+        stdin.write(base64.b64decode(command.stdin))
+        stdin.seek(0)
+        pipe = subprocess.PIPE
+        with process.spawn(argv, layout.user, cwd=release, env={"PAGER": "cat"}, stdin=stdin, stdout=pipe, stderr=pipe) as child:
+            _relay(child, out)
+    if child.returncode != 0 and (hint := config_hint(command.args, layout.custom_config)):
+        _send(out, {"stderr": base64.b64encode(hint.encode()).decode()})
     _send(out, {"exit_code": child.returncode if child.returncode >= 0 else 128 - child.returncode})
+
+
+def config_hint(args: tuple[str, ...], custom_config: Path) -> str | None:
+    """Explains the failure of a command that tried to change wp-config.php."""
+    match [arg for arg in args if not arg.startswith("-")]:
+        case ["config", "set" | "delete" | "edit" as verb, *_] if not any(arg.startswith("--config-file") for arg in args):
+            flags = f"--config-file={custom_config}{' --anchor=EOF' if verb == 'set' else ''}"
+            return f"hint: vt manages wp-config.php. Your own constants are in {custom_config.name}; to change them, add {flags}\n"
+        case ["config", "create" | "shuffle-salts", *_]:
+            return "hint: vt manages wp-config.php and its salts. To end a user's sessions, run: wp user session destroy USER --all\n"
+    return None
 
 
 def _relay(child: "subprocess.Popen[bytes]", out: BinaryIO) -> None:
