@@ -26,6 +26,7 @@ from vtsite import (
     in_flight,
     journal,
     layout,
+    link_persistent,
     opcache,
     process,
     recovery_timer,
@@ -45,6 +46,7 @@ from vtsite.step import Context
 
 PRODUCTION = Env("env_1", "site_1", "shop", "production", Kind.PRODUCTION, "http://shop.test")
 STAGING = Env("env_2", "site_1", "shop", "staging", Kind.STAGING, "http://staging.test")
+DATA = "wp-content/wflogs"
 # Each may be a separate file system. As on ext4, an fsync makes all earlier changes to its file system durable.
 FILE_SYSTEMS = ("etc", "var", "srv")
 
@@ -211,6 +213,8 @@ class FakeHost:
             case ["systemctl", "stop" | "daemon-reload", *_] | ["du", *_] | ["mkdir" | "rm" | "ln", *_]:
                 # The last three only link a release to its shared files.
                 pass
+            case ["python3", "-I", script, store, paths, current, *others] if script.endswith("link_persistent.py"):
+                link_persistent.main(Path(store), [path for path in paths.split(",") if path == DATA], Path(current), list(map(Path, others)))
             case ["sync", "--file-system", path]:
                 self._sync(path)
             case unknown:

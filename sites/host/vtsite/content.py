@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from vtsite import caches, database, disk_space, environment, files, health, journal, process, rehearsal, releases, rewrite_tables, scratch, wordpress
+from vtsite import caches, database, disk_space, environment, files, health, journal, persistent, process, rehearsal, releases, rewrite_tables, scratch, wordpress
 from vtsite.errors import StepError
 from vtsite.layout import Layout
 from vtsite.model import Env
@@ -48,6 +48,7 @@ class Stage:
         # On the file system of the live directories, so that the switch is a rename.
         self._directory = self._layout.root / "incoming"
         self._uploads = self._directory / "uploads"
+        self._persistent = self._directory / "persistent"
         self._definitions: tuple[scratch.Definition, ...] = ()
         self._database: _Database | None = None
         self._rewritten = Rewritten()
@@ -93,10 +94,12 @@ class Stage:
 
     def copy_uploads(self, source: Env) -> None:
         origin = Layout(source)
-        size = disk_space.of_tree(origin.uploads)
+        trees = {origin.uploads: self._uploads} | ({origin.persistent: self._persistent} if origin.persistent.exists() else {})
+        size = sum(map(disk_space.of_tree, trees))
         disk_space.require(self._directory, size, "copy the uploads")
         self._ctx.log(f"copying {size >> 20} MiB of uploads")
-        releases.copy_tree(origin.uploads, origin.user, files.directory(self._uploads, 0o755, self._layout.user), self._layout.user)
+        for tree, copy in trees.items():
+            releases.copy_tree(tree, origin.user, files.directory(copy, 0o755, self._layout.user), self._layout.user)
 
     def copy_release(self, source: Env) -> None:
         assert self._release_id
@@ -130,10 +133,11 @@ class Stage:
             if check:
                 check()
             if self._uploads.exists():
-                changes.move(layout.uploads, self.private_directory() / "previous-uploads")
-                changes.move(self._uploads, layout.uploads)
+                self._exchange(changes, self._uploads, layout.uploads)
+                self._exchange(changes, files.directory(self._persistent, 0o755, layout.user), files.directory(layout.persistent, 0o755, layout.user))
             if release_id:
                 changes.switch_release(release_id)
+                persistent.sync(env, only_current=True)
             if self._database:
                 changes.exchange_database(self._database.definitions, self._database.table_prefix, self._database.charset)
             caches.clear(env)
@@ -142,6 +146,10 @@ class Stage:
             health.require(env)
             version = str(wordpress.call(env, "version", extensions=False))
             files.save(_report_file(self._ctx), Report(release_id, version, self._rewritten, tuple(self._warnings)))
+
+    def _exchange(self, changes: journal.Transaction, prepared: Path, live: Path) -> None:
+        changes.move(live, self.private_directory() / f"previous-{live.name}")
+        changes.move(prepared, live)
 
     def _clean(self, committed: bool) -> None:
         if self._layout.pause_flag.exists():

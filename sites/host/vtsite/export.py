@@ -3,7 +3,7 @@
     wp-config.php           the table prefix, character set and URL; no secret
     database.sql            unless the scope is files
     wp-config-custom.php    unless the scope is db
-    wordpress/              unless the scope is db: the current release, with the uploads in wp-content/uploads
+    wordpress/              unless the scope is db: the current release, with the uploads and the persistent directories in their places
 """
 
 import enum
@@ -14,7 +14,7 @@ import tempfile
 from dataclasses import dataclass
 from typing import IO, BinaryIO
 
-from vtsite import database, disk_space, environment, process, releases
+from vtsite import database, disk_space, environment, persistent, process, releases
 from vtsite.layout import STATE, Layout
 from vtsite.model import Env
 from vtsite.render import Spec
@@ -92,12 +92,16 @@ def _padding(size: int) -> bytes:
 def _write_files(env: Env, release_id: str, out: BinaryIO) -> None:
     """Appends the files and the end of the archive. The order is fixed, so that restic finds unchanged parts again."""
     layout = Layout(env)
+    release, stored = layout.release(release_id), persistent.stored(env)
     argv = [
         *("tar", "--create", "--format=gnu", "--sort=name", "--owner=0", "--group=0", "--numeric-owner", "--hard-dereference"),
         *("--warning=no-file-changed", "--warning=no-file-removed", "--anchored", "--exclude=./wp-config.php", "--exclude=./wp-content/uploads"),
         # The flag S leaves the targets of symbolic links unchanged.
         *(rf"--transform=s,^\.,{WEB_ROOT},S", f"--transform=s,^uploads,{WEB_ROOT}/wp-content/uploads,S"),
-        *("--directory", str(layout.release(release_id)), ".", "--directory", str(layout.shared), layout.custom_config.name, layout.uploads.name),
+        *(f"--exclude=./{path}" for path in stored if (release / path).is_symlink()),
+        *(rf"--transform=s,^persistent/{name.replace('.', '[.]')}\(/\|$\),{WEB_ROOT}/{path}\1,S" for path, name in stored.items()),
+        *("--directory", str(release), ".", "--directory", str(layout.shared), layout.custom_config.name, layout.uploads.name),
+        *(f"persistent/{name}" for name in stored.values()),
     ]
     out.flush()
     completed = process.run(argv, layout.user, timeout=releases.COPY_TIMEOUT_SECONDS, stdout=out, check=False)

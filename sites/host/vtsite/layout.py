@@ -9,6 +9,7 @@
         wp-config-custom.php   user; for the user's own constants
         my.cnf                 root; readable by the user; credentials for the MariaDB clients
         uploads/               user
+        persistent/            user; other directories that the releases share
       logs/                    root; readable by the user, who can also write php.log
       home/, tmp/              user
 
@@ -58,6 +59,7 @@ class Layout:
         self.current = self.root / "current"
         self.shared = self.root / "shared"
         self.uploads = self.shared / "uploads"
+        self.persistent = self.shared / "persistent"
         self.wp_config = self.shared / "wp-config.php"
         self.custom_config = self.shared / "wp-config-custom.php"
         self.home = self.root / "home"

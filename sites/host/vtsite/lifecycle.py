@@ -3,7 +3,7 @@
 import secrets
 from dataclasses import dataclass
 
-from vtsite import caches, database, environment, files, health, releases, url_change, wordpress
+from vtsite import caches, database, environment, files, health, persistent, releases, url_change, wordpress
 from vtsite.credentials import Account
 from vtsite.errors import StepError
 from vtsite.layout import Layout
@@ -36,6 +36,8 @@ def configure(ctx: Context) -> None:
     if previous and previous.env.url != ctx.env.url and releases.current(ctx.env):
         url_change.rewrite_content(ctx, previous)
     ctx.changed = environment.configure(ctx.env)
+    if not Layout(ctx.env).pause_flag.exists():
+        persistent.sync(ctx.env)
     ctx.log(f"configured {ctx.env.label} at {ctx.env.url}" if ctx.changed else "the configuration is up to date")
 
 

@@ -64,6 +64,7 @@ class Env:
     outbound_http: bool = True
     ssh_keys: tuple[str, ...] = ()
     health_paths: tuple[str, ...] = ()
+    persistent_dirs: tuple[str, ...] = ()
 
     @property
     def blocks_scheduled_jobs(self) -> bool:

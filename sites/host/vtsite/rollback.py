@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from vtsite import caches, files, health, in_flight, journal, option_changes, releases, rollout
+from vtsite import caches, files, health, in_flight, journal, option_changes, persistent, releases, rollout
 from vtsite.errors import StepError
 from vtsite.health import Health, Report, Result
 from vtsite.layout import Layout
@@ -24,6 +24,10 @@ def roll_back(ctx: Context) -> Result:
         ctx.changed = False
         return Result(Health.of(health.check(env)))
     previous = releases.current(env)
+    try:
+        persistent.sync(env)
+    except StepError as error:
+        ctx.log(f"warning: the release may lack persistent directories: {error.message}")
     with journal.transaction(ctx, "rollback") as changes:
         changes.switch_release(target)
         ctx.log(f"switched to release {target}")

@@ -14,7 +14,7 @@ from enum import StrEnum
 from functools import partial
 from pathlib import Path
 
-from vtsite import caches, files, health, in_flight, journal, php_errors, process, rehearsal, releases
+from vtsite import caches, files, health, in_flight, journal, persistent, php_errors, process, rehearsal, releases
 from vtsite.errors import StepError
 from vtsite.health import Finding, Report
 from vtsite.layout import Layout
@@ -123,9 +123,12 @@ def _attempt(ctx: Context, release_id: str, change: Change | None, repair: Calla
     plan = files.load(plan_file, _Plan) if journal.committed(ctx, _TRANSACTION) else None
     resumed = plan is not None
     if plan is None:
+        persistent.sync(env)
         plan = _rehearse(ctx, release_id, change, repair)
         if plan.outcome.verdict is Verdict.REJECTED:
             return plan.outcome
+        # The site may have created a directory meanwhile, and a repair may have removed a link.
+        persistent.sync(env)
         # The link must not survive a power failure that the release's files do not.
         process.run(["sync", "--file-system", Layout(env).releases], timeout=releases.COPY_TIMEOUT_SECONDS)
         files.save(plan_file, plan)

@@ -12,7 +12,7 @@ from typing import Any
 import pymysql
 from pymysql.cursors import SSCursor
 
-from vtsite import content, environment, process, releases, scratch
+from vtsite import content, environment, persistent, process, releases, scratch
 from vtsite.database import execute, quote
 from vtsite.layout import PACKAGE, Layout
 from vtsite.model import Env
@@ -65,13 +65,16 @@ _OTHER_ITEMS = """
 def snapshot(env: Env) -> Snapshot:
     layout, release = Layout(env), releases.require_current(env)
     listing = _digests(env, "metadata", layout.uploads)
+    for directory in set(persistent.paths(env)).difference(persistent.WORKING_DATA):
+        if (layout.current / directory).is_dir():
+            listing |= {f"/{directory}/{path}": digest for path, digest in _digests(env, "metadata", layout.current / directory).items()}
     uploads = {path: zlib.crc32(digest.encode()) for path, digest in listing.items()}
     with scratch.connect(env, layout.database) as connection:
         return of_database(connection, env, environment.table_prefix(env), release, code(env, release), uploads)
 
 
 def code(env: Env, release: str) -> dict[str, str]:
-    return _digests(env, "content", Layout(env).release(release), *components.IGNORED)
+    return _digests(env, "content", Layout(env).release(release), *components.IGNORED, *persistent.paths(env))
 
 
 def of_database(

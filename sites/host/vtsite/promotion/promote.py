@@ -4,7 +4,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from pathlib import Path
 
-from vtsite import caches, content, database, disk_space, environment, files, process, releases, rollout, scratch
+from vtsite import caches, content, database, disk_space, environment, files, persistent, process, releases, rollout, scratch
 from vtsite.layout import Layout
 from vtsite.promotion import baseline, components, drift, observe, settings
 from vtsite.promotion.drift import Drift
@@ -76,6 +76,7 @@ def promote(ctx: Context) -> Result:
 
 def _recheck(ctx: Context, params: Params) -> _Observed:
     ctx.log("comparing the environments again")
+    baseline.require_same_persistent_dirs(ctx.source, ctx.env)
     recorded, source, target = baseline.load(ctx.source), observe.snapshot(ctx.source), observe.snapshot(ctx.env)
     if changed := drift.outdated(params.checked, drift.compare(recorded, source, target), params.options):
         raise changed_since_check(ctx.source, changed)
@@ -88,7 +89,8 @@ def _build(ctx: Context, params: Params, observed: _Observed) -> None:
     disk_space.require(layout.releases, disk_space.of_tree(origin), "copy the release")
     ctx.log(f"building the release from {ctx.source.label}: {', '.join(_moved(params)) or 'no component differs'}")
     release = releases.copy(ctx.env, params.release_id, ctx.source, observed.source.release_id)
-    removed = (*components.IGNORED, *components.roots(observed.source.files, params.keep))
+    data = () if params.mode is Mode.REPLACE else persistent.paths(ctx.env)
+    removed = (*components.IGNORED, *data, *components.roots(observed.source.files, params.keep))
     process.run(["rm", "-rf", "--", *(release / path for path in removed)], layout.user)
     if kept := components.roots(observed.target.files, params.keep):
         releases.copy_tree(layout.release(observed.target.release_id), layout.user, release, layout.user, kept)

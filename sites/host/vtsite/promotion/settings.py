@@ -17,7 +17,10 @@ Values = Mapping[str, Value | None]
 
 def changed_since_check(source: Env, what: Sequence[str]) -> Refused:
     message = f"the promotion is blocked, because this has changed since the drift check: {', '.join(what)}"
-    return Refused("promotion_blocked", message, f"vt sites drift {source.label}")
+    fix = f"vt sites drift {source.label}"
+    if written := [name.removeprefix("file/") for name in what if name.startswith("file/") and "." not in name]:
+        fix += f"; if a plugin stores data in {written[0]}, first configure both environments with --persistent-dir {written[0]}"
+    return Refused("promotion_blocked", message, fix)
 
 
 class Transfer:
