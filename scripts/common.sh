@@ -27,7 +27,7 @@ need_packages() {
       grpc) wanted+=(python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev) ;;
       images) wanted+=(mmdebstrap umoci skopeo postgresql fdisk) ;;
       lint) wanted+=(shellcheck mypy pyflakes3 python3-typeshed python3-jinja2 python3-dnspython ansible-lint php-codesniffer php-xml) ;;
-      python) wanted+=(python3 python3-pytest python3-jinja2 python3-pymysql) ;;
+      python) wanted+=(python3 python3-pytest python3-jinja2 python3-pymysql php-cli) ;;
       sitehost) wanted+=(mmdebstrap systemd-container apt-utils debian-archive-keyring zip unzip procps ansible-core openssh-client python3-dnspython) ;;
       stock) wanted+=(mmdebstrap libnss3-tools) ;;
       monitoring) wanted+=(prometheus python3) ;;

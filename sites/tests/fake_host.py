@@ -18,6 +18,7 @@ from subprocess import CompletedProcess
 from fake_mariadb import OPTIONS, Connection, FakeMariaDb, table
 from vtsite import (
     caches,
+    credentials,
     database,
     disk_space,
     environment,
@@ -26,7 +27,6 @@ from vtsite import (
     in_flight,
     journal,
     layout,
-    link_persistent,
     opcache,
     process,
     recovery_timer,
@@ -46,7 +46,6 @@ from vtsite.step import Context
 
 PRODUCTION = Env("env_1", "site_1", "shop", "production", Kind.PRODUCTION, "http://shop.test")
 STAGING = Env("env_2", "site_1", "shop", "staging", Kind.STAGING, "http://staging.test")
-DATA = "wp-content/wflogs"
 # Each may be a separate file system. As on ext4, an fsync makes all earlier changes to its file system durable.
 FILE_SYSTEMS = ("etc", "var", "srv")
 
@@ -77,9 +76,11 @@ class FakeHost:
     def add_site(self, env, release, label):
         """Creates an environment whose code, uploads and options all contain `label`."""
         paths = Layout(env)
-        for directory in (paths.state, paths.uploads):
+        for directory in (paths.state, paths.uploads, paths.persistent):
             directory.mkdir(parents=True)
         (paths.uploads / "logo.png").write_text(label)
+        credentials.save(env, credentials.Credentials("", "", "", {"AUTH_KEY": env.name}, salts_adopted=True))
+        (paths.persistent / "data").write_text(env.name)
         self.add_release(env, release, label)
         releases.activate(env, release)
         options = table("name, value", blogname=label, rewrite_rules=label)
@@ -109,6 +110,8 @@ class FakeHost:
         return {
             "code": files.read(paths.current / "index.php"),
             "uploads": files.read(paths.uploads / "logo.png"),
+            "salt": credentials.load(PRODUCTION).salts["AUTH_KEY"],
+            "data": files.read(paths.persistent / "data"),
             "schema": {name: content["columns"] for name, content in tables.items()},
             "options": dict(tables.get(OPTIONS, table(""))["rows"]),
             "first order": tables.get("wp_orders", table(""))["rows"].get("first"),
@@ -210,11 +213,9 @@ class FakeHost:
                 (self._timers / unit).touch()
             case ["systemctl", "disable", *_, unit]:
                 (self._timers / unit).unlink(missing_ok=True)
-            case ["systemctl", "stop" | "daemon-reload", *_] | ["du", *_] | ["mkdir" | "rm" | "ln", *_]:
-                # The last three only link a release to its shared files.
+            case ["systemctl", "stop" | "daemon-reload", *_] | ["du", *_] | ["mkdir" | "rm" | "ln" | "python3", *_]:
+                # The last four only link a release to its shared files.
                 pass
-            case ["python3", "-I", script, store, paths, current, *others] if script.endswith("link_persistent.py"):
-                link_persistent.main(Path(store), [path for path in paths.split(",") if path == DATA], Path(current), list(map(Path, others)))
             case ["sync", "--file-system", path]:
                 self._sync(path)
             case unknown:
@@ -243,7 +244,7 @@ class FakeHost:
             tables[OPTIONS]["rows"]["rewrite_rules"] = "flushed"
         return "6.1" if command == "version" else False
 
-    def _load_scratch(self, env, dump, name, log):
+    def _load_scratch(self, env, dump, name, log, warn):
         scratch.discard(env)
         self.mariadb.create(database.scratch_name(env, "incoming"))
         self.mariadb.load(env, dump, database.scratch_name(env, "incoming"))

@@ -194,7 +194,7 @@ def test_finds_a_web_root_and_ignores_the_sql_of_plugins(unpack):
     extra = {"wp-includes/version.php": b"", "wp-config.php": config, "wp-content/plugins/p/schema.sql": DUMP, "wp-content/mysql.sql": DUMP}
     source = unpack({"a.zip": zip_of(under("www", CONTENT | extra))})
     assert (source.web_root.name, source.dump.name) == ("www", "www/wp-content/mysql.sql")
-    assert source.config == import_source.OldConfig("x7_", "latin1", "https://a.test")
+    assert (source.config.table_prefix, source.config.charset, source.config.home) == ("x7_", "latin1", "https://a.test")
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from vtsite import certificates, dns_check, logs, mail, render, step
+from vtsite import certificates, dns_check, logs, mail, render, step, wp_cli
 from vtsite.credentials import Credentials
 from vtsite.errors import StepError, classify
 from vtsite.layout import Layout
@@ -123,3 +123,15 @@ def test_a_log_is_followed_across_unfinished_lines_and_rotation(tmp_path):
     assert logs.read(log, 1, second.offset).lines == []
     log.write_text("new\n")
     assert logs.read(log, 1, second.offset).lines == ["new"]
+
+
+def test_only_a_copy_without_cron_refuses_an_external_cron_service():
+    for env, refused in ((replace(STAGING, cron=False), True), (STAGING, False), (replace(SHOP, cron=False), False)):
+        assert ("location = /wp-cron.php" in render.nginx(env, "token", {}, ipv6=False)) == refused
+        assert ("VT_BLOCK_SCHEDULED_JOBS" in render.wp_config(render.Spec(env), SECRETS)) == refused
+
+
+def test_a_failed_change_of_the_configuration_names_the_file_to_use():
+    hint = wp_cli.config_hint(("--quiet", "config", "set", "KEY", "secret"), Path("/custom.php"))
+    assert "--config-file=/custom.php --anchor=EOF" in hint and "secret" not in hint
+    assert wp_cli.config_hint(("config", "get", "KEY"), Path("/custom.php")) is None

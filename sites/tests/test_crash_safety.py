@@ -19,6 +19,8 @@ from vtsite.promotion.state import Baseline
 OLD = {
     "code": "old",
     "uploads": "old",
+    "salt": "production",
+    "data": "production",
     "schema": {"wp_options": "name, value", "wp_orders": "id"},
     "options": {"blogname": "old", "rewrite_rules": "old"},
     "first order": "old",
@@ -104,6 +106,7 @@ SETTINGS, REPLACE = promote.Mode.SETTINGS, promote.Mode.REPLACE
 NEW_CODE = OLD | {"code": "new"}
 NEW_SCHEMA = OLD | MIGRATED | {"code": "migration"}
 REPLACED = NEW_CODE | {"uploads": "new", "options": {"blogname": "new", "rewrite_rules": "old"}, "first order": "new"}
+REPLACED |= {"salt": "staging", "data": "staging"}
 SCENARIOS = {
     "change under a pause": Scenario(paused_change, NEW_CODE | {"first order": "old, changed once"}),
     "deploy": Scenario(deploy("new"), NEW_CODE),

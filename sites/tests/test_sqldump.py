@@ -91,6 +91,23 @@ def test_a_statement_may_span_many_chunks():
     assert read(rows + b";SELECT 1;") == [rows, b"SELECT 1"]
 
 
+@pytest.mark.parametrize(
+    "start, end",
+    [
+        (b"/*M!100616 SET @OLD_NOTE_VERBOSITY=@@NOTE_VERBOSITY, NOTE_VERBOSITY=0 */;", b"/*M!100616 SET NOTE_VERBOSITY=@OLD_NOTE_VERBOSITY */;"),
+        (b"/*!40101 SET @OLD_CHARACTER_SET_CLIENT=@@CHARACTER_SET_CLIENT */;", b"/*!40101 SET CHARACTER_SET_CLIENT=@OLD_CHARACTER_SET_CLIENT */;"),
+        (b"/*!40111 SET @OLD_SQL_NOTES=@@SQL_NOTES, SQL_NOTES=0 */;", b"/*!40111 SET SQL_NOTES=IFNULL(@OLD_SQL_NOTES, 1) */;"),
+        (b"/* DUPLICATOR-PRO (PHP MULTI-THREADED BUILD MODE) MYSQL SCRIPT CREATED ON : 2030-01-02 */", b"/* DUPLICATOR_MYSQLDUMP_EOF */"),
+    ],
+    ids=["MariaDB 11", "phpMyAdmin and UpdraftPlus", "HeidiSQL", "Duplicator"],
+)
+def test_notices_a_cut_between_statements(start, end):
+    cut = start + b"\nSET character_set_client = @saved_cs_client;\n" + ROWS + b";\n"
+    assert ROWS in read(cut + end)
+    with pytest.raises(StepError, match="is incomplete"):
+        read(cut)
+
+
 def wordpress_tables(prefix):
     return [prefix + table for table in ("options", "posts", "postmeta", "users", "usermeta")]
 

@@ -35,6 +35,8 @@ class Limits:
     reserved_bytes: int = 256 << 20
     # A site's own backup must restore whatever the site contained: its links may point anywhere, and its pipes are skipped.
     own_backup: bool = False
+    # The backup of a hosting account has links to the rest of its server, and pipes. With this they are reported instead of refused.
+    skip_foreign: bool = False
 
 
 DEFAULT_LIMITS = Limits()
@@ -44,6 +46,7 @@ DEFAULT_LIMITS = Limits()
 class Extracted:
     files: int
     bytes: int
+    skipped: tuple[str, ...] = ()
 
 
 class Format(Enum):
@@ -109,6 +112,7 @@ class _Tree:
         self._free = shutil.disk_usage(root).free - limits.reserved_bytes
         self._entries = self._files = self._bytes = 0
         self._links: dict[Path, str] = {}
+        self._skipped: list[str] = []
         self._directory = root
 
     def unsafe(self, entry: str, problem: str) -> StepError:
@@ -150,12 +154,17 @@ class _Tree:
 
     def symbolic_link(self, entry: str, points_to: str) -> None:
         if target := self._target(entry):
+            if points_to.startswith("/") and self._limits.skip_foreign:
+                self._skipped.append(entry)
+                return
             if not points_to or "\0" in points_to or (points_to.startswith("/") and not self._limits.own_backup):
                 raise self.unsafe(entry, f"is a link to {points_to!r}, outside the archive")
             self._links[target] = points_to
 
     def special_file(self, entry: str) -> None:
-        if not self._limits.own_backup:
+        if self._limits.skip_foreign:
+            self._skipped += [entry] if self._target(entry) else []
+        elif not self._limits.own_backup:
             raise self.unsafe(entry, "is a device or a pipe")
 
     def finish(self) -> Extracted:
@@ -165,12 +174,16 @@ class _Tree:
                 raise self.unsafe(self.last_entry, "is inside a symbolic link")
             self._create_directory(link.parent)
             link.symlink_to(points_to)
+        for link in [link for link in self._links if self._limits.skip_foreign and not self._contains(link)]:
+            link.unlink()
+            del self._links[link]
+            self._skipped.append(str(link.relative_to(self._root)))
         for link, points_to in self._links.items():
             if not self._limits.own_backup and not self._contains(link):
                 for created in self._links:
                     created.unlink()
                 raise self.unsafe(str(link.relative_to(self._root)), f"is a link to {points_to!r}, outside the archive")
-        return Extracted(self._files, self._bytes)
+        return Extracted(self._files, self._bytes, tuple(self._skipped))
 
     def _contains(self, path: Path) -> bool:
         try:

@@ -4,11 +4,12 @@ The new content is prepared beside the live site. The write pause covers only a 
 """
 
 import dataclasses
-from collections.abc import Callable, Sequence
+import textwrap
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from vtsite import caches, database, disk_space, environment, files, health, journal, persistent, process, rehearsal, releases, rewrite_tables, scratch, wordpress
+from vtsite import caches, credentials, custom_config, database, disk_space, environment, files, health, journal, persistent, process, rehearsal, releases, rewrite_tables, scratch, wordpress
 from vtsite.errors import StepError
 from vtsite.layout import Layout
 from vtsite.model import Env
@@ -20,6 +21,8 @@ from vtsite.step import Context
 
 _TRANSACTION = "content"
 _MIGRATION_TIMEOUT_SECONDS = 900
+_MAX_WARNINGS = 20
+_MAX_WARNING_CHARACTERS = 500
 
 
 @dataclass(frozen=True)
@@ -32,11 +35,12 @@ class Report:
     retained_release_ids: tuple[str, ...] | None = None
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class _Database:
     definitions: tuple[scratch.Definition, ...]
     table_prefix: str
     charset: str
+    salts: Mapping[str, str]
 
 
 class Stage:
@@ -49,6 +53,7 @@ class Stage:
         self._directory = self._layout.root / "incoming"
         self._uploads = self._directory / "uploads"
         self._persistent = self._directory / "persistent"
+        self._custom_config = self._directory / custom_config.NAME
         self._definitions: tuple[scratch.Definition, ...] = ()
         self._database: _Database | None = None
         self._rewritten = Rewritten()
@@ -56,19 +61,24 @@ class Stage:
 
     def private_directory(self) -> Path:
         """A directory that only root can enter, from which `adopt_uploads` and `adopt_release` can take trees."""
-        return files.directory(self._directory / "private")
+        return files.directory(self._directory / "private").resolve()
 
     def warn(self, warning: str) -> None:
-        self._warnings.append(warning)
+        """The log has every warning in full. The job's result is an event, whose size is limited."""
+        warning = "".join(character if character.isprintable() else "?" for character in warning)
+        if len(self._warnings) < _MAX_WARNINGS:
+            self._warnings.append(textwrap.shorten(warning, _MAX_WARNING_CHARACTERS, placeholder=" ... (see the job's log)"))
+        elif len(self._warnings) == _MAX_WARNINGS:
+            self._warnings.append("the job's log has more warnings")
         self._ctx.log(f"warning: {warning}")
 
     def load_database(self, dump: Path, name: str) -> None:
         """Fills the scratch database. `use_database` must follow."""
         self._ctx.log("loading the database")
-        self._definitions = scratch.load(self._env, dump, name, self._ctx.log)
+        self._definitions = scratch.load(self._env, dump, name, self._ctx.log, self.warn)
 
-    def use_database(self, table_prefix: str, charset: str, old_urls: Sequence[str]) -> None:
-        self._database = _Database(self._definitions, table_prefix, charset)
+    def use_database(self, table_prefix: str, charset: str, salts: Mapping[str, str], old_urls: Sequence[str]) -> None:
+        self._database = _Database(self._definitions, table_prefix, charset, salts)
         if not old_urls:
             return
         url = self._env.url.rstrip("/")
@@ -90,7 +100,7 @@ class Stage:
         self.load_database(dump, f"of {source.label}")
         dump.unlink()
         spec = environment.saved(source.id) or Spec(source)
-        self.use_database(spec.table_prefix, spec.charset, urls(source))
+        self.use_database(spec.table_prefix, spec.charset, credentials.salts_of_database(source), urls(source))
 
     def copy_uploads(self, source: Env) -> None:
         origin = Layout(source)
@@ -107,8 +117,23 @@ class Stage:
         self._ctx.log(f"copying the current release of {source.label}")
         releases.copy(self._env, self._release_id, source)
 
-    def adopt_uploads(self, tree: Path) -> None:
+    def use_custom_config(self, text: str) -> None:
+        files.write(self._custom_config, text, 0o640, self._layout.user)
+
+    def restore_custom_config(self, text: str) -> None:
+        """An environment that has constants of its own retains them: those of a copy may be its test keys."""
+        own = custom_config.read(self._env)
+        if text == own or not custom_config.has_code(text):
+            return
+        if custom_config.has_code(own):
+            self.warn(f"{self._env.label} retains its own {custom_config.NAME}; the backup has a different one: vt sites backups download")
+        else:
+            self.use_custom_config(text)
+            self._ctx.log(f"restoring {custom_config.NAME}")
+
+    def adopt_uploads(self, tree: Path) -> Path:
         self._adopt(tree, self._uploads)
+        return self._uploads
 
     def adopt_release(self, tree: Path) -> Path:
         """Returns the release directory, which from here on only the environment's user may change."""
@@ -119,7 +144,7 @@ class Stage:
         return release
 
     def _adopt(self, tree: Path, target: Path) -> None:
-        if tree.resolve() != self.private_directory().resolve() / tree.relative_to(self.private_directory()):
+        if tree.resolve() != self.private_directory() / tree.relative_to(self.private_directory()):
             raise StepError("archive_unsafe", f"the archive has a symbolic link in place of the directory {tree.name}")
         process.run(["chown", "-R", "-P", f"{self._layout.user}:", tree], timeout=releases.COPY_TIMEOUT_SECONDS)
         tree.rename(target)
@@ -135,11 +160,13 @@ class Stage:
             if self._uploads.exists():
                 self._exchange(changes, self._uploads, layout.uploads)
                 self._exchange(changes, files.directory(self._persistent, 0o755, layout.user), files.directory(layout.persistent, 0o755, layout.user))
+            if self._custom_config.exists():
+                self._exchange(changes, self._custom_config, layout.custom_config)
             if release_id:
                 changes.switch_release(release_id)
                 persistent.sync(env, only_current=True)
             if self._database:
-                changes.exchange_database(self._database.definitions, self._database.table_prefix, self._database.charset)
+                changes.exchange_database(self._database.definitions, self._database.table_prefix, self._database.charset, self._database.salts)
             caches.clear(env)
             if self._database:
                 rehearsal.migrate(rehearsal.Target(env, releases.require_current(env), False, _MIGRATION_TIMEOUT_SECONDS))

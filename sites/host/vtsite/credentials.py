@@ -1,4 +1,4 @@
-"""An environment's secrets. They are generated on the host, and the server never stores them."""
+"""An environment's secrets. They are generated on the host. Only the salts leave it, in backups."""
 
 import secrets
 from dataclasses import dataclass
@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from vtsite import files
 from vtsite.errors import StepError
 from vtsite.layout import Layout
-from vtsite.model import Env
+from vtsite.model import Env, Kind
 
 SALTS = [f"{purpose}_{kind}" for purpose in ("AUTH", "SECURE_AUTH", "LOGGED_IN", "NONCE") for kind in ("KEY", "SALT")]
 BASIC_AUTH_USER = "preview"
@@ -24,6 +24,8 @@ class Credentials:
     redis_password: str
     basic_auth_password: str
     salts: dict[str, str]
+    # The salts came with the database, from an import, a backup or another environment.
+    salts_adopted: bool = False
 
 
 def ensure(env: Env) -> Credentials:
@@ -41,3 +43,16 @@ def load(env: Env) -> Credentials:
     if stored is None:
         raise StepError("environment_missing", f"{env.label} does not exist on its host", f"see why: vt sites jobs list --site {env.site_slug}")
     return stored
+
+
+def save(env: Env, credentials: Credentials) -> None:
+    files.save(Layout(env).state / "credentials.json", credentials)
+
+
+def salts_of_database(env: Env) -> dict[str, str]:
+    """The salts that must accompany the database, because plugins encrypt settings with them.
+
+    Empty for a copy that an earlier version of vt gave salts of its own: its data was encrypted with those of its origin.
+    """
+    stored = load(env)
+    return stored.salts if stored.salts_adopted or env.kind is Kind.PRODUCTION else {}

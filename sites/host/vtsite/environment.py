@@ -5,7 +5,7 @@ import hashlib
 import pwd
 from pathlib import Path
 
-from vtsite import certificates, credentials, database, files, mail, object_cache, outbound, page_cache, process, render, services
+from vtsite import certificates, credentials, custom_config, database, files, mail, object_cache, outbound, page_cache, process, render, services
 from vtsite.layout import NGINX_USER, SITE_USERS_GROUP, STATE, Layout, checked_name
 from vtsite.model import Env
 from vtsite.render import Spec
@@ -106,7 +106,11 @@ def _create_directories(layout: Layout) -> None:
     process.run(["setfacl", "--modify", f"user:{NGINX_USER}:rx", layout.root])
     files.directory(layout.releases, 0o755)
     files.directory(layout.shared, 0o755)
-    files.directory(layout.uploads, 0o755, layout.user)
+    # A transaction may have moved these away, and could not move them back if they were created again.
+    if not layout.pause_flag.exists():
+        files.directory(layout.uploads, 0o755, layout.user)
+        if not layout.custom_config.exists():
+            files.write(layout.custom_config, custom_config.EMPTY, 0o640, layout.user)
     files.directory(layout.logs, 0o750, group=layout.user)
     files.directory(layout.tmp, 0o700, layout.user)
     files.directory(layout.page_cache, 0o700, NGINX_USER)
@@ -115,13 +119,9 @@ def _create_directories(layout: Layout) -> None:
         files.directory(layout.home, 0o700, layout.user)
         process.run(["ln", "-s", layout.current, layout.shared, layout.logs, layout.home], layout.user)
         process.run(["ln", "-s", layout.shared / "my.cnf", layout.home / ".my.cnf"], layout.user)
-    for path, content, owner in (
-        (layout.custom_config, "<?php\n\n// Constants for this environment, such as WP_DEBUG or license keys.\n", layout.user),
-        (layout.php_log, "", layout.user),
-        (layout.slow_log, "", "root"),
-    ):
-        if not path.exists():
-            files.write(path, content, 0o640, owner, layout.user)
+    for log, owner in ((layout.php_log, layout.user), (layout.slow_log, "root")):
+        if not log.exists():
+            files.write(log, "", 0o640, owner, layout.user)
 
 
 def _htpasswd(password: str) -> str:

@@ -1,6 +1,6 @@
 """Streams an environment as a plain tar archive that import accepts.
 
-    wp-config.php           the table prefix, character set and URL; no secret
+    wp-config.php           the table prefix, character set and URL, and the salts unless the scope is files
     database.sql            unless the scope is files
     wp-config-custom.php    unless the scope is db
     wordpress/              unless the scope is db: the current release, with the uploads and the persistent directories in their places
@@ -14,7 +14,7 @@ import tempfile
 from dataclasses import dataclass
 from typing import IO, BinaryIO
 
-from vtsite import database, disk_space, environment, persistent, process, releases
+from vtsite import credentials, database, disk_space, environment, persistent, php_source, process, releases
 from vtsite.layout import STATE, Layout
 from vtsite.model import Env
 from vtsite.render import Spec
@@ -40,7 +40,7 @@ class Export:
 def export(ctx: Context, out: BinaryIO) -> None:
     env, scope = ctx.env, ctx.params(Export).scope
     release_id = releases.require_current(env)
-    _write_config(env, out)
+    _write_config(env, {} if scope is Scope.FILES else credentials.salts_of_database(env), out)
     # The database comes first, so that every upload it refers to is in the archive.
     if scope is not Scope.FILES:
         _write_dump(env, out)
@@ -65,9 +65,11 @@ def _dump(env: Env) -> IO[bytes]:
     return file
 
 
-def _write_config(env: Env, out: BinaryIO) -> None:
+def _write_config(env: Env, salts: dict[str, str], out: BinaryIO) -> None:
     spec = environment.saved(env.id) or Spec(env)
-    text = f"<?php\n\n$table_prefix = '{spec.table_prefix}';\ndefine('DB_CHARSET', '{spec.charset}');\ndefine('WP_HOME', '{env.url}');\n".encode()
+    constants = {"DB_CHARSET": spec.charset, "WP_HOME": env.url} | salts
+    definitions = "".join(f"define('{name}', {php_source.literal(value)});\n" for name, value in constants.items())
+    text = f"<?php\n\n$table_prefix = '{spec.table_prefix}';\n{definitions}".encode()
     out.write(_header(CONFIG, len(text)) + text + _padding(len(text)))
 
 

@@ -2,21 +2,27 @@
 
 import os
 import re
+import shutil
 from collections import deque
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from vtsite import archive, sqldump
+from vtsite import archive, custom_config, export, old_config, sqldump
 from vtsite.compression import first_bytes
 from vtsite.errors import StepError
+from vtsite.old_config import OldConfig
 
 _UPDRAFT_PART = re.compile(r"(?P<set>backup_[\d-]{15}_.*_[0-9a-f]{12})-(?P<part>plugins|themes|uploads|mu-plugins|others|wpcore)\d*( ?\(\d+\))?\.zip")
 _DUMP_NAME = re.compile(r".*(\.(sql|mysql|dump)(\.(gz|bz2|xz|zst|lz4))?|-db(\.gz)?(\.crypt)?)|.*database.*\.txt", re.I)
 _ARCHIVE_NAME = re.compile(r".*\.(zip|tar|tgz|tbz2?|txz|tzst|tar\.\w+|wpress|daf)", re.I)
 _CONTENT_PARTS = ("plugins", "themes", "uploads")
 _CODE_DIRECTORIES = ("plugins", "themes", "mu-plugins", "wp-admin", "wp-includes", "vendor", "node_modules")
-_PHP_COMMENT_OR_STRING = re.compile(r"""('(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")|/\*.*?\*/|(?://|\#)[^\n]*""", re.S)
+_LIMITS = archive.Limits(skip_foreign=True)
+# Duplicator moves wp-config.php and .htaccess out of the way of its installer.
+_DUPLICATOR_ORIGINALS = ("dup-installer/original_files_*", "dup-installer/dup_descriptors_*/orig_files")
+_CONFIG = ("wp-config.php", "dup-wp-config-arc__*.txt", *(f"{place}/source_site_wpconfig" for place in _DUPLICATOR_ORIGINALS))
+_HTACCESS = (".htaccess", ".htaccess__*", "htaccess.orig", *(f"{place}/source_site_htaccess" for place in _DUPLICATOR_ORIGINALS))
 
 
 @dataclass(frozen=True)
@@ -26,70 +32,81 @@ class Upload:
 
 
 @dataclass(frozen=True)
-class OldConfig:
-    """The settings of the old wp-config.php that describe the database. The file is read as text and never run."""
-
-    table_prefix: str | None = None
-    charset: str | None = None
-    home: str | None = None
-    multisite: bool = False
-
-
-@dataclass(frozen=True)
 class Source:
+    # Holds one directory for each extracted archive.
+    tree: Path
     content: Path
     # None if the archive has only wp-content.
     web_root: Path | None
     dump: Upload
     # Every SQL dump in the tree. None of them may end up in a web root.
     dumps: tuple[Path, ...]
+    # None if the archive has no wp-config.php.
+    config_file: Path | None
     config: OldConfig
+    # WordPress core: the web root, or a directory in it.
+    core: Path | None
+    htaccess: Path | None
+    # The content of wp-config-custom.php, if the archive is a backup of vt.
+    custom_config: str | None
+    # Links that lead out of the archive, pipes and devices.
+    skipped: tuple[str, ...]
 
 
 def multisite_refusal() -> StepError:
     return StepError("multisite_unsupported", "this is a WordPress multisite network, which is not supported", "export one site as a single site")
 
 
-def unpack(uploads: Sequence[Upload], directory: Path, limits: archive.Limits = archive.DEFAULT_LIMITS) -> Source:
+def unpack(uploads: Sequence[Upload], directory: Path, limits: archive.Limits = _LIMITS) -> Source:
     """Extracts the uploads into an empty directory that only the caller can write, and locates the site."""
-    separate_dumps = [upload for upload in uploads if not _extract(upload, directory, limits)]
+    skipped: list[str] = []
+    # UpdraftPlus does not back up wp-config.php.
+    separate_config = next((upload for upload in uploads if upload.name == "wp-config.php"), None)
+    separate_dumps = [upload for upload in uploads if upload != separate_config and not _extract(upload, directory, limits, skipped)]
     content = _find_content(directory)
     # Hosting panels put the files and the database into archives of their own, inside one outer archive.
     nested = [path for path in _files(directory, skip=content) if _ARCHIVE_NAME.fullmatch(path.name)]
     if content is None or not (separate_dumps or _find_dumps(directory)):
         for path in nested:
             if content is None or re.search("sql|db|database", path.name, re.I):
-                _extract(Upload(path.name, path), directory, limits)
+                _extract(Upload(path.name, path), directory, limits, skipped)
                 path.unlink()
         content = content or _find_content(directory)
     if content is None:
         names = ", ".join(upload.name for upload in uploads)
         raise StepError("archive_incomplete", f"there is no wp-content directory in {names}", "include wp-content or the whole web root")
-    web_root = content.parent if _is_file(content.parent / "wp-includes/version.php") else None
-    config = _read_config(content, directory)
+    if separate_config:
+        (content.parent / "wp-config.php").unlink(missing_ok=True)
+        shutil.copyfile(separate_config.path, content.parent / "wp-config.php")
+    return _describe(directory, content, separate_dumps, skipped)
+
+
+def _describe(tree: Path, content: Path, separate_dumps: Sequence[Upload], skipped: Sequence[str]) -> Source:
+    top = content.parent
+    # WordPress also looks one level above the web root.
+    config_file = _first_file(top, _CONFIG, tree) or _first_file(top.parent, _CONFIG[:1], tree)
+    config = old_config.read(config_file, tree) if config_file else OldConfig()
     if config.multisite:
         raise multisite_refusal()
-    dumps = _find_dumps(directory)
-    return Source(content, web_root, _choose_dump(separate_dumps, dumps, content, directory), tuple(dumps), config)
-
-
-def parse_config(text: str) -> OldConfig:
-    code = _PHP_COMMENT_OR_STRING.sub(lambda match: match[1] or "", text)
-
-    def constant(name: str, value: str) -> str | None:
-        match = re.search(rf"""define\s*\(\s*['"]{name}['"]\s*,\s*{value}\s*\)""", code, re.I)
-        return match[1] if match else None
-
-    prefix = re.search(r"""\$table_prefix\s*=\s*['"](\w+)['"]\s*;""", code, re.A)
-    return OldConfig(
-        table_prefix=prefix[1] if prefix else None,
-        charset=constant("DB_CHARSET", r"""['"]([a-z0-9]+)['"]"""),
-        home=constant("WP_HOME", r"""['"](https?://[^'"$\s]+)['"]"""),
-        multisite=constant("MULTISITE", "(true|1)") is not None,
+    places = (top, *(_subdirectories(top) if top != tree and (top / "wp-config.php").is_file() else ()))
+    core = next((place for place in places if _is_file(place / "wp-includes/version.php")), None)
+    dumps = _find_dumps(tree)
+    return Source(
+        tree=tree,
+        content=content,
+        web_root=top if core else None,
+        dump=_choose_dump(separate_dumps, dumps, content, tree, config.strings.get("DB_NAME")),
+        dumps=tuple(dumps),
+        config_file=config_file,
+        config=config,
+        core=core,
+        htaccess=_first_file(top, _HTACCESS, tree),
+        custom_config=old_config.text_of(top.parent / custom_config.NAME, tree) if top.name == export.WEB_ROOT else None,
+        skipped=tuple(skipped),
     )
 
 
-def _extract(upload: Upload, directory: Path, limits: archive.Limits) -> bool:
+def _extract(upload: Upload, directory: Path, limits: archive.Limits, skipped: list[str]) -> bool:
     """Returns False if the file is an SQL dump."""
     if archive.detect(upload.path, upload.name) is archive.Format.OTHER and _is_dump(upload):
         return False
@@ -100,7 +117,7 @@ def _extract(upload: Upload, directory: Path, limits: archive.Limits) -> bool:
         target = directory / str(len(os.listdir(directory)))
     if target.resolve() != directory.resolve() / target.relative_to(directory):
         raise StepError("archive_unsafe", f"another archive of the set replaced the directory of {upload.name} with a link")
-    archive.extract(upload.path, target, upload.name, limits)
+    skipped += archive.extract(upload.path, target, upload.name, limits).skipped
     return True
 
 
@@ -123,13 +140,20 @@ def _find_content(directory: Path) -> Path | None:
     while level:
         if found := [path for path in level if path.name == "wp-content"]:
             if len(found) > 1:
-                names = " and ".join(_display(path, directory) for path in found[:5])
+                names = " and ".join(display(path, directory) for path in found[:5])
                 raise StepError("archive_ambiguous", f"the upload holds more than one site: {names}", "create an archive of one site")
             return found[0]
         # The archive may have been created inside wp-content.
         unnamed = unnamed or next((path for path in level if sum((path / part).is_dir() for part in _CONTENT_PARTS) >= 2), None)
+        if unnamed and _is_renamed_content(unnamed):
+            return unnamed
         level = [child for path in level if path != unnamed for child in _subdirectories(path)]
     return unnamed
+
+
+def _is_renamed_content(path: Path) -> bool:
+    """Bedrock's is web/app. The wp-content of its core, in web/wp, is not the site's."""
+    return (path.parent / "wp-config.php").is_file()
 
 
 def _files(directory: Path, skip: Path | None = None) -> Iterator[Path]:
@@ -149,10 +173,13 @@ def _find_dumps(directory: Path) -> list[Path]:
     return [path for path in named if path.stat().st_size and (path.suffix == ".crypt" or _is_dump(Upload(path.name, path)))]
 
 
-def _choose_dump(separate: Sequence[Upload], found: Sequence[Path], content: Path, directory: Path) -> Upload:
+def _choose_dump(separate: Sequence[Upload], found: Sequence[Path], content: Path, directory: Path, database: str | None) -> Upload:
+    # The backup of a hosting account has a dump for each of its databases, in one directory.
+    if len({path.parent for path in found}) == 1 and content.parent not in found[0].parents:
+        found = [path for path in found if path.name.partition(".")[0] == database] or found
     beside_site = [path for path in found if content.parent not in path.parents]
     outside_content = [path for path in found if content not in path.parents]
-    candidates = separate or [Upload(_display(path, directory), path) for path in beside_site or outside_content or found]
+    candidates = separate or [Upload(display(path, directory), path) for path in beside_site or outside_content or found]
     if not candidates:
         raise StepError("archive_incomplete", "the upload holds no SQL dump", "add the dump as a second file: vt sites import SITE ARCHIVE DUMP.sql")
     if len(candidates) > 1:
@@ -162,14 +189,10 @@ def _choose_dump(separate: Sequence[Upload], found: Sequence[Path], content: Pat
     return candidates[0]
 
 
-def _read_config(content: Path, directory: Path) -> OldConfig:
-    # WordPress also looks one level above the web root.
-    for parent in content.parents[:2]:
-        if parent.is_relative_to(directory) and _is_file(parent / "wp-config.php"):
-            with open(parent / "wp-config.php", "rb") as file:
-                return parse_config(file.read(1 << 18).decode(errors="replace"))
-    return OldConfig()
+def _first_file(directory: Path, patterns: Sequence[str], tree: Path) -> Path | None:
+    found = (path for pattern in patterns for path in sorted(directory.glob(pattern)))
+    return next((path for path in found if path.is_file() and path.resolve().is_relative_to(tree.resolve())), None)
 
 
-def _display(path: Path, directory: Path) -> str:
+def display(path: Path, directory: Path) -> str:
     return "/".join(path.relative_to(directory).parts[1:])

@@ -1,5 +1,6 @@
 """Replaces an environment's content with a site from elsewhere."""
 
+import json
 import os
 import re
 from collections.abc import Sequence
@@ -10,22 +11,19 @@ from typing import Any
 
 import pymysql
 
-from vtsite import content, environment, files, import_source, process, releases, scratch, sqldump
+from vtsite import content, custom_config, environment, import_files, import_source, legacy_charset, process, releases, rewrite_tables, scratch, sqldump
+from vtsite.credentials import SALTS
 from vtsite.database import execute, quote
 from vtsite.errors import StepError
+from vtsite.import_files import Arranged, name_all
 from vtsite.import_source import Source, Upload
-from vtsite.layout import Layout, checked_name
+from vtsite.layout import PACKAGE, Layout, checked_name
 from vtsite.model import Env
 from vtsite.rewrite import UrlRewriter
 from vtsite.step import Context, step
 
-# These name the old host's services or paths.
-_STALE_IN_WEB_ROOT = ("wp-config.php", ".user.ini", "php.ini", ".maintenance")
-_STALE_IN_CONTENT = (
-    *("advanced-cache.php", "db.php", "object-cache.php", "sunrise.php", "cache", "debug.log", "updraft", "ai1wm-backups"),
-    *(f"mu-plugins/{name}*" for name in ("wpengine-", "wpe-", "kinsta-mu-plugins", "gd-system-plugin", "endurance-", "pantheon", "mu-plugin.php")),
-)
 _REQUIRED_TABLES = ("options", "posts", "postmeta", "users", "usermeta")
+_UPLOADS = "wp-content/uploads/"
 _BATCH_ROWS = 5000
 _MAX_NAMED_FILES = 5
 
@@ -67,28 +65,56 @@ def _prepare(ctx: Context, params: Import, stage: content.Stage) -> None:
     ctx.log(f"extracting {', '.join(params.file_names)}")
     source = import_source.unpack(uploads, stage.private_directory() / "import")
     ctx.log(f"found {'a web root' if source.web_root else 'wp-content'} and the SQL dump {source.dump.name}")
-    _prepare_database(ctx, params, stage, source)
-    _prepare_files(ctx, stage, source)
-
-
-def _prepare_database(ctx: Context, params: Import, stage: content.Stage, source: Source) -> None:
     stage.load_database(source.dump.path, source.dump.name)
     with scratch.connect(ctx.env) as connection:
         prefix = table_prefix(scratch.tables(connection), source.config.table_prefix, source.dump.name)
-        options = quote(prefix + "options")
-        stored = [str(url) for (url,) in execute(connection, f"SELECT option_value FROM {options} WHERE option_name IN ('home', 'siteurl')")]
-        if not stored:
-            raise sqldump.invalid(source.dump.name, f"has no site address in {prefix}options; it may hold only the structure of the tables")
-        # A custom location of the uploads is a path on the old host.
-        execute(connection, f"UPDATE {options} SET option_value = '' WHERE option_name = 'upload_path'")
-        if missing := _missing_uploads(connection, prefix, source.content / "uploads"):
+        query = f"SELECT option_name, option_value FROM {quote(prefix + 'options')} WHERE option_name IN ('home', 'siteurl', 'upload_path')"
+        options = {str(name): str(value) for name, value in execute(connection, query)}
+    upload_path = source.config.strings.get("UPLOADS", options.pop("upload_path", ""))
+    if not options:
+        raise sqldump.invalid(source.dump.name, f"has no site address in {prefix}options; it may hold only the structure of the tables")
+    site = import_files.arrange(source, upload_path, source.tree.with_name("web-root"), stage.warn)
+    old_urls = [url.rstrip("/") for url in (*options.values(), source.config.home, *params.old_urls) if url and _is_url(url)]
+    _prepare_database(ctx.env, stage, source, site, prefix, old_urls)
+    _prepare_constants(ctx, stage, source)
+    _prepare_files(ctx, stage, source, site)
+
+
+def _prepare_database(env: Env, stage: content.Stage, source: Source, site: Arranged, prefix: str, old_urls: list[str]) -> None:
+    with scratch.connect(env) as connection:
+        execute(connection, f"UPDATE {quote(prefix + 'options')} SET option_value = '' WHERE option_name = 'upload_path'")
+        if missing := _missing_uploads(connection, prefix, site.web_root / _UPLOADS):
             stage.warn(missing)
+        charset = source.config.charset or legacy_charset.detect(connection, prefix, stage.warn)
+        # utf8 is MariaDB's three-byte subset, for which WordPress itself substitutes utf8mb4.
+        charset = "utf8mb4" if charset.startswith("utf8") else charset
+        for old, new in site.moved.items():
+            if new.startswith("wp-content"):
+                rewriter = UrlRewriter([f"{url}/{old}" for url in old_urls], f"{env.url.rstrip('/')}/{new}")
+                rewrite_tables.rewrite(connection, rewriter, prefix, charset)
     for other in environment.all_saved():
-        if other.env.site_id == ctx.env.site_id and other.env.id != ctx.env.id and other.table_prefix != prefix:
+        if other.env.site_id == env.site_id and other.env.id != env.id and other.table_prefix != prefix:
             stage.warn(f"{other.env.label} has the table prefix {other.table_prefix}, not {prefix}; refresh it before any promotion")
-    # utf8 is MariaDB's three-byte subset, for which WordPress itself substitutes utf8mb4.
-    charset = source.config.charset if source.config.charset and not source.config.charset.startswith("utf8") else "utf8mb4"
-    stage.use_database(prefix, charset, [url for url in (*stored, source.config.home, *params.old_urls) if url and _is_url(url)])
+    stage.use_database(prefix, charset, source.config.salts, old_urls)
+
+
+def _prepare_constants(ctx: Context, stage: content.Stage, source: Source) -> None:
+    config, consequence = source.config, "plugins cannot decrypt settings that they encrypted with the old salts"
+    if not source.config_file:
+        stage.warn(f"the upload has no wp-config.php, so its constants are missing and {consequence}; to keep them, add it as a further file")
+        return
+    name_all(stage.warn, f"{consequence}, for which wp-config.php has no fixed value", (name for name in SALTS if name not in config.salts))
+    if source.custom_config is not None and not config.constants:
+        stage.restore_custom_config(source.custom_config)
+        return
+    text, retained = custom_config.with_imported(custom_config.read(ctx.env), config.constants)
+    stage.use_custom_config(text)
+    name_all(ctx.log, f"copying constants to {custom_config.NAME}", (name for name in config.constants if name not in retained))
+    name_all(stage.warn, f"left out constants that {custom_config.NAME} already defines", retained)
+    name_all(stage.warn, "left out constants that describe the old host or that vt manages", config.of_the_host)
+    name_all(stage.warn, f"left out constants that depend on code; define those that you need in shared/{custom_config.NAME}", config.computed)
+    name_all(stage.warn, "left out other code of the configuration", config.other_code)
+    name_all(stage.warn, "left out variables of .env that define no constant", sorted(config.unused_variables))
 
 
 def _is_url(text: str) -> bool:
@@ -112,34 +138,17 @@ def _missing_uploads(connection: "pymysql.Connection[Any]", prefix: str, uploads
     return f"the archive lacks {count} of the media library's files, such as {', '.join(examples)}" if count else None
 
 
-def _prepare_files(ctx: Context, stage: content.Stage, source: Source) -> None:
-    for dump in source.dumps:
-        dump.unlink()
-    web_root = source.web_root or files.directory(stage.private_directory() / "web-root", 0o755)
-    wp_content = source.content.rename(web_root / "wp-content")
-    stale = [web_root / name for name in _STALE_IN_WEB_ROOT] + [path for pattern in _STALE_IN_CONTENT for path in wp_content.glob(pattern)]
-    if removed := [str(path.relative_to(web_root)) for path in stale if _remove(path)]:
-        ctx.log(f"left out files of the old host: {', '.join(removed)}")
-    uploads = wp_content / "uploads"
-    if uploads.is_symlink() or not uploads.is_dir():
-        stage.warn("the archive has no directory wp-content/uploads")
-        uploads = files.directory(stage.private_directory() / "no-uploads", 0o755)
-    stage.adopt_uploads(uploads)
-    release = stage.adopt_release(web_root)
+def _prepare_files(ctx: Context, stage: content.Stage, source: Source, site: Arranged) -> None:
+    uploads = stage.adopt_uploads(site.web_root / _UPLOADS)
+    release = stage.adopt_release(site.web_root)
     if not source.web_root:
         _copy_core(ctx.env, release)
         ctx.log("the archive has no WordPress core, so the environment's version is used")
-
-
-def _remove(path: Path) -> bool:
-    # After the move of wp-content, a relative link may lead out of the extracted tree.
-    if path.parent.is_symlink() or not os.path.lexists(path):
-        return False
-    if path.is_symlink() or not path.is_dir():
-        path.unlink()
-    else:
-        files.remove_tree(path)
-    return True
+    paths = [uploads / name.removeprefix(_UPLOADS) if name.startswith(_UPLOADS) else release / name for name in site.htaccess_files]
+    report = process.run(["php", PACKAGE / "php/htaccess/report.php"], Layout(ctx.env).user, b"".join(bytes(path) + b"\0" for path in paths))
+    for name, problems in zip(site.htaccess_files, json.loads(report.stdout), strict=True):
+        if problems:
+            stage.warn(f"{name}: {'; '.join(problems)}")
 
 
 def _copy_core(env: Env, release: Path) -> None:

@@ -8,12 +8,12 @@ complete undo is on disk. No write that a visitor saw acknowledged can therefore
 """
 
 import signal
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from vtsite import caches, database, environment, files, in_flight, option_changes, recovery_timer, releases, scratch
+from vtsite import caches, credentials, database, environment, files, in_flight, option_changes, recovery_timer, releases, scratch
 from vtsite.errors import StepError
 from vtsite.layout import STATE, Layout, job_directory
 from vtsite.model import Env
@@ -34,6 +34,7 @@ class ExchangedDatabase:
 
     spec: Spec
     definitions: tuple[scratch.Definition, ...]
+    secrets: credentials.Credentials | None = None
 
 
 @dataclass(frozen=True)
@@ -83,16 +84,19 @@ class Transaction:
         dump.with_suffix(".partial").replace(dump)
         files.sync_directory(dump.parent)
 
-    def exchange_database(self, definitions: Sequence[scratch.Definition], table_prefix: str, charset: str) -> None:
+    def exchange_database(self, definitions: Sequence[scratch.Definition], table_prefix: str, charset: str, salts: Mapping[str, str]) -> None:
         """Replaces the live database with the scratch database. Needs the write pause."""
         self._require_pause()
-        previous = ExchangedDatabase(environment.saved(self._env.id) or Spec(self._env), scratch.live_definitions(self._env))
+        secrets = credentials.load(self._env)
+        previous = ExchangedDatabase(environment.saved(self._env.id) or Spec(self._env), scratch.live_definitions(self._env), secrets)
         self._write(replace(self._journal, exchanged=previous))
         scratch.exchange(self._env, definitions)
+        if salts:
+            credentials.save(self._env, replace(secrets, salts={**secrets.salts, **salts}, salts_adopted=True))
         environment.configure(self._env, table_prefix, charset)
 
     def move(self, source: Path, target: Path) -> None:
-        """Renames a directory to a path that does not exist. Both parents must belong to root. Needs the write pause."""
+        """Renames a file or directory to a path that does not exist. Both parents must belong to root. Needs the write pause."""
         self._require_pause()
         self._write(replace(self._journal, moves=(Move(str(source), str(target)), *self._journal.moves)))
         source.rename(target)
@@ -193,6 +197,8 @@ def _undo(journal: Journal, log: Callable[[str], None]) -> None:
         if journal.exchanged:
             _disconnect(env)
             scratch.exchange_back(env, journal.exchanged.definitions)
+            if journal.exchanged.secrets:
+                credentials.save(env, journal.exchanged.secrets)
             environment.configure(env, journal.exchanged.spec.table_prefix, journal.exchanged.spec.charset)
             log("switched back to the previous database")
         for move in journal.moves:

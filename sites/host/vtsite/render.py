@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 import jinja2
 
-from vtsite import migration_tools, outbound
+from vtsite import migration_tools, outbound, php_source
 from vtsite.credentials import Credentials
 from vtsite.errors import StepError
 from vtsite.layout import INSTALLED_PACKAGE, PACKAGE, Layout
@@ -59,7 +59,8 @@ def fpm_pool(env: Env) -> str:
 
 
 def wp_config(spec: Spec, credentials: Credentials) -> str:
-    return _render("wp-config.php", spec.env, spec=spec, credentials=credentials, allowed_ports=outbound.ALLOWED_SOURCE_PORTS)
+    ports = outbound.ALLOWED_SOURCE_PORTS
+    return _render("wp-config.php", spec.env, spec=spec, credentials=credentials, allowed_ports=ports, literal=php_source.literal)
 
 
 def cron_service(env: Env) -> str:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from vtsite import archive, content, export, import_source
+from vtsite import archive, content, custom_config, export, old_config
 from vtsite.errors import StepError
 from vtsite.export import Scope
 from vtsite.step import Context, step
@@ -37,12 +37,15 @@ def _prepare(ctx: Context, params: Restore, stage: content.Stage) -> None:
     archive.extract(backup, tree, "the backup", archive.Limits(max_bytes=1 << 60, max_entries=1 << 60, own_backup=True))
     backup.unlink()
     if params.scope is not Scope.FILES:
-        config = import_source.parse_config((tree / export.CONFIG).read_text())
+        config = old_config.read(tree / export.CONFIG, tree)
         assert config.home and config.charset
         stage.load_database(tree / export.DUMP, "of the backup")
         moved = config.home != ctx.env.url or params.other_urls
-        stage.use_database(config.table_prefix or "", config.charset, [config.home, *params.other_urls] if moved else [])
+        stage.use_database(config.table_prefix or "", config.charset, config.salts, [config.home, *params.other_urls] if moved else [])
+        if not config.salts:
+            stage.warn(f"the backup has no salts; if {ctx.env.label} has other salts than the site had then, plugins cannot decrypt their settings")
     if params.scope is not Scope.DB:
+        stage.restore_custom_config(old_config.text_of(tree / custom_config.NAME, tree) or "")
         stage.adopt_uploads(tree / export.WEB_ROOT / "wp-content/uploads")
         stage.adopt_release(tree / export.WEB_ROOT)
 

@@ -52,6 +52,8 @@ class _Column:
         return "utf8mb4" if site_charset.startswith("utf8") else self.charset
 
     def accepts(self, value: bytes, charset: str) -> bool:
+        if charset == "latin1" != self.charset:
+            return self.accepts(value.decode("cp1252", "replace").encode(), "utf8mb4")
         if charset not in ("binary", "utf8mb4"):
             return len(value) <= self.max_bytes
         try:
@@ -81,6 +83,7 @@ class _Table:
         self._columns, self._texts = columns, texts
         self._name = quote(columns[0].table)
         self._any_mention = " OR ".join(map(self._mentions, texts))
+        self._charsets = {column: self._transfer_charset(column) for column in texts}
 
     def rewrite(self, remaining: Counter[tuple[str, str]]) -> int:
         if not execute(self._connection, f"SELECT 1 FROM {self._name} WHERE {self._any_mention} LIMIT 1"):
@@ -94,6 +97,15 @@ class _Table:
                     changed += updated
                     remaining += Counter({(column.table, column.name): left})
         return changed
+
+    def _transfer_charset(self, column: _Column) -> str:
+        """A latin1 site also reads its Unicode columns as latin1. They are rewritten that way unless it would lose a character."""
+        if self._site_charset == "latin1" and (column.charset or "").startswith("utf8"):
+            name = quote(column.name)
+            lossy = f"CAST(CONVERT(CONVERT({name} USING latin1) USING utf8mb4) AS BINARY) <> CAST({name} AS BINARY)"
+            if not execute(self._connection, f"SELECT 1 FROM {self._name} WHERE {self._mentions(column)} AND {lossy} LIMIT 1"):
+                return "latin1"
+        return column.transfer_charset(self._site_charset)
 
     def _mentions(self, column: _Column) -> str:
         # latin1 ignores case as well, and is compared several times faster than Unicode.
@@ -112,7 +124,7 @@ class _Table:
 
     def _batches(self, key: str) -> Iterator[list[tuple[Any, ...]]]:
         selected = ", ".join(
-            f"IF({self._mentions(column)}, CAST(CONVERT({quote(column.name)} USING {column.transfer_charset(self._site_charset)}) AS BINARY), NULL)"
+            f"IF({self._mentions(column)}, CAST(CONVERT({quote(column.name)} USING {self._charsets[column]}) AS BINARY), NULL)"
             for column in self._texts
         )
         after = "TRUE"
@@ -124,7 +136,7 @@ class _Table:
 
     def _rewrite_column(self, key: str, column: _Column, values: dict[int, bytes]) -> tuple[int, int]:
         """Returns how many values changed, and how many still name an old host."""
-        charset = column.transfer_charset(self._site_charset)
+        charset = self._charsets[column]
         batches: list[dict[int, bytes]] = []
         size = left = 0
         for row, old in values.items():

@@ -25,6 +25,7 @@ _COMMIT_BYTES = 1 << 19
 _PROGRESS_BYTES = 100 << 20
 _LOCK_WAIT_SECONDS = 60
 _TABLE_FULL = 1114
+_INCORRECT_VALUE = 1366
 
 
 @dataclass(frozen=True)
@@ -56,13 +57,14 @@ def connect(env: Env, name: str | None = None) -> Iterator["pymysql.Connection[A
         raise disk_full() if _is_disk_full(error) else StepError("database_error", f"MariaDB reported: {error.args[-1]}") from error
 
 
-def load(env: Env, dump: Path, name: str, log: Callable[[str], None]) -> tuple[Definition, ...]:
+def load(env: Env, dump: Path, name: str, log: Callable[[str], None], warn: Callable[[str], None]) -> tuple[Definition, ...]:
     """Loads a dump into an empty scratch database as the environment's user. Returns the definitions for `exchange` to create."""
     discard(env)
     database.create(_incoming(env))
     with connect(env) as connection, decompressed(dump, name) as source:
         execute(connection, "SET SESSION sql_mode = 'NO_AUTO_VALUE_ON_ZERO', autocommit = 0")
         loaded = committed = 0
+        garbled = False
         for statement in sqldump.read(source, name):
             try:
                 connection.query(statement.sql)
@@ -70,6 +72,9 @@ def load(env: Env, dump: Path, name: str, log: Callable[[str], None]) -> tuple[D
                 if _is_disk_full(error):
                     raise
                 raise sqldump.invalid(name, f"does not load: line {statement.line}: {sqldump.without_data(str(error.args[-1]))}") from error
+            if not garbled and not statement.sql.isascii() and (garbled := _replaced_characters(connection)):
+                problem = f"line {statement.line} of the SQL dump {name} is the first with characters that were stored as question marks"
+                warn(f"{problem}; the dump may lack a first line that names its character set, such as SET NAMES latin1;")
             loaded += len(statement.sql)
             if loaded - committed > _COMMIT_BYTES:
                 connection.commit()
@@ -83,7 +88,7 @@ def load(env: Env, dump: Path, name: str, log: Callable[[str], None]) -> tuple[D
         definitions = _definitions(connection)
         _set_definitions(connection, ())
         if events := execute(connection, "SHOW EVENTS"):
-            log(f"skipped {len(events)} scheduled events, because MariaDB's event scheduler is off")
+            warn(f"left out the scheduled events {', '.join(event[1] for event in events)}, because MariaDB's event scheduler is off")
         return definitions
 
 
@@ -119,6 +124,13 @@ def exchange_back(env: Env, definitions: Sequence[Definition]) -> None:
 def discard(env: Env) -> None:
     database.drop(_incoming(env))
     database.drop(_outgoing(env))
+
+
+def _replaced_characters(connection: "pymysql.Connection[Any]") -> bool:
+    # The dump may have selected a character set in which the messages cannot be decoded.
+    execute(connection, "SET character_set_results = utf8mb4")
+    warnings = execute(connection, "SHOW WARNINGS")
+    return any(code == _INCORRECT_VALUE and "string value" in str(message) for _, code, message in warnings)
 
 
 def _is_disk_full(error: pymysql.MySQLError) -> bool:

@@ -43,8 +43,11 @@ _DEFINITION_TOKEN = re.compile(
     re.I | re.S,
 )
 _HAS_DEFINER = re.compile(rb"(?:CREATE|ALTER) (?:OR REPLACE )?(?:ALGORITHM ?= ?\w+ )?DEFINER\b", re.I)
-# mysqldump writes this setting first and restores it last, unless it was run with --compact.
-_OPENING, _CLOSING = re.compile(rb"SET @OLD_SQL_NOTES ?=", re.I), re.compile(rb"SET SQL_NOTES ?= ?@OLD_SQL_NOTES", re.I)
+# mysqldump, mariadb-dump, phpMyAdmin and UpdraftPlus save some of these settings first and restore them last.
+_SAVED_SETTING = rb"(SQL_NOTES|NOTE_VERBOSITY|CHARACTER_SET_CLIENT)"
+_OPENING = re.compile(rb"SET @OLD_" + _SAVED_SETTING + rb" ?=", re.I)
+_CLOSING = re.compile(rb"SET " + _SAVED_SETTING + rb" ?= ?(?:IFNULL ?\( ?)?@OLD_\1", re.I)
+_DUPLICATOR_START, _DUPLICATOR_END = re.compile(rb"/\* DUPLICATOR.{0,40} MYSQL SCRIPT"), b"DUPLICATOR_MYSQLDUMP_EOF"
 
 
 @dataclass(frozen=True)
@@ -66,7 +69,7 @@ def without_data(message: str) -> str:
 
 def read(source: IO[bytes], name: str) -> Iterator[Statement]:
     """Returns the statements to execute, in order. `name` is used in errors."""
-    return normalize(split(_chunks(source, name), name), name)
+    return normalize(split(_require_end_comment(_chunks(source, name), name), name), name)
 
 
 def looks_like_dump(head: bytes) -> bool:
@@ -109,7 +112,7 @@ def split(chunks: Iterable[bytes], name: str) -> Iterator[Statement]:
 
 def normalize(statements: Iterable[Statement], name: str) -> Iterator[Statement]:
     """Drops statements about the old server, removes DEFINER clauses, and replaces the collations of MySQL 8."""
-    database, database_with_tables, unclosed = b"", None, False
+    database, database_with_tables, unclosed = b"", None, set[bytes]()
     for statement in statements:
         if _ROWS.match(statement.sql):
             yield statement
@@ -123,12 +126,15 @@ def normalize(statements: Iterable[Statement], name: str) -> Iterator[Statement]
                 names = b" and ".join([database_with_tables or b"", database]).decode(errors="replace")
                 raise invalid(name, f"holds more than one database ({names})", "export only the site's database: mysqldump DATABASE > site.sql")
             database_with_tables = database
-        unclosed = bool(_OPENING.match(keywords)) or (unclosed and not _CLOSING.match(keywords))
+        if opening := _OPENING.match(keywords):
+            unclosed.add(opening[1].upper())
+        elif closing := _CLOSING.match(keywords):
+            unclosed.discard(closing[1].upper())
         if keywords and not _SERVER_STATEMENT.match(keywords):
             adapt = partial(_adapt, bool(_HAS_DEFINER.match(keywords)))
             yield Statement(statement.line, _DEFINITION_TOKEN.sub(adapt, statement.sql))
     if unclosed:
-        raise invalid(name, "is incomplete: the lines that mysqldump writes at the end are missing")
+        raise invalid(name, "is incomplete: the lines that the export writes at the end are missing")
 
 
 def _adapt(has_definer: bool, token: re.Match[bytes]) -> bytes:
@@ -172,6 +178,19 @@ def _extend(pending: bytes, source: Iterator[bytes]) -> tuple[bytes, bool]:
         if added > len(pending):
             return b"".join(parts), False
     return b"".join([*parts, b"\n"]), True
+
+
+def _require_end_comment(chunks: Iterable[bytes], name: str) -> Iterator[bytes]:
+    """Duplicator marks the start and the end of its dumps only with comments."""
+    head, tail, ended = b"", b"", False
+    for chunk in chunks:
+        head += chunk[: 100 - len(head)]
+        if _DUPLICATOR_START.search(head):
+            tail = tail[-len(_DUPLICATOR_END) :] + chunk
+            ended = ended or _DUPLICATOR_END in tail
+        yield chunk
+    if _DUPLICATOR_START.search(head) and not ended:
+        raise invalid(name, "is incomplete: the line that Duplicator writes at the end is missing")
 
 
 def _chunks(source: IO[bytes], name: str) -> Iterator[bytes]:

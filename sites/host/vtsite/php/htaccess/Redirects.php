@@ -12,7 +12,7 @@ final class Redirects
 
     public static function status(string $word): ?int
     {
-        return ctype_digit($word) ? (int) $word : self::STATUSES[strtolower($word)] ?? null;
+        return is_numeric($word) ? (int) $word : self::STATUSES[strtolower($word)] ?? null;
     }
 
     public static function apply(Directive $rule, Request $request): ?Answer

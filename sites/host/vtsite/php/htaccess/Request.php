@@ -65,7 +65,7 @@ final class Request
             unpack('C*', (string) inet_pton($address)),
         ));
         [$wanted, $actual] = [$bits($base), $bits($this->variable('REMOTE_ADDR'))];
-        $length = ctype_digit($mask ?? '') ? (int) $mask : (strspn($bits($mask ?? ''), '1') ?: strlen($wanted));
+        $length = is_numeric($mask) ? (int) $mask : (strspn($bits($mask ?? ''), '1') ?: strlen($wanted));
         return strlen($wanted) === strlen($actual) && strncmp($wanted, $actual, $length) === 0;
     }
 
