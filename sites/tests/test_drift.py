@@ -122,6 +122,7 @@ def test_a_check_is_outdated_by_files_and_selected_options_but_not_by_sales():
     assert drift.outdated(checked, drift.compare(BASELINE, source, selling), []) == []
     assert drift.outdated(checked, drift.compare(BASELINE, source, selling), ["blogname"]) == ["option/blogname"]
     assert drift.outdated(checked, drift.compare(BASELINE, edited({SHOP: "3"}), edited({"a": "1"})), []) == ["file/a", "plugin/shop"]
+    assert drift.outdated(checked, drift.compare(BASELINE, edited({SHOP: "3"}), edited({"a": "1"})), [], kept=["file/a"]) == ["plugin/shop"]
 
 
 def test_a_confirmation_covers_no_later_loss():

@@ -71,6 +71,10 @@ def php(*arguments, input=""):
         ("<Limit GET POST>\nDeny from all\n</Limit>", "403", "403"),
         ("SetEnvIf Request_URI png$ open\nDeny from all\nAllow from env=open", "403", "public"),
         ('<If "%{TIME_HOUR} > 20">\nRequire all denied\n</If>', "403", "403"),
+        ('<If "%{REQUEST_URI} =~ m#/A\\.zip$#i">\nRequire all denied\n</If>', "403", "public"),
+        ("<If \"%{HTTP_USER_AGENT} == 'bot' || !(-R '192.0.2.0/24')\">\nRequire all denied\n</If>", "admitted", "admitted"),
+        ("<If \"%{REQUEST_URI} !~ /zip/ && %{HTTPS} != 'on'\">\n</If>\n<Else>\nDeny from all\n</Else>", "403", "public"),
+        ("<If \"%{HTTPS} == 'off'\">\nRedirect / https://old.test/\n</If>", "public", "public"),
         (PASSWORD + "<Files a.png>\nAllow from all\nSatisfy any\n</Files>", "401", "admitted"),
         ("RedirectMatch 404 \\.zip$", "404", "public"),
         (ON + "RewriteRule \\.zip$ - [F]", "403", "public"),
@@ -82,6 +86,7 @@ def php(*arguments, input=""):
         (ON + "RewriteCond %{TIME_YEAR} <2031\nRewriteRule zip$ - [F]", "403", "public"),
         ("<Files a.zip>\nDeny from all", "invalid", "invalid"),
         ("<FilesMatch (>\nDeny from all\n</FilesMatch>", "invalid", "invalid"),
+        ("\x1b[31mDeny from all", "invalid", "invalid"),
         ("d\0e\0n\0y\0", "invalid", "invalid"),
     ],
 )

@@ -80,7 +80,8 @@ def test_bedrock(arrange):
     assert {"wp-content/themes/default/style.css", "wp-content/mu-plugins/0-composer.php", ".composer/vendor/autoload.php"} <= set(site.files)
     assert (site.root / ".composer/web/app/themes/t").is_dir()
     assert site.moved["app"] == "wp-content" and b'Redirect 301 "/app" /wp-content\n' in site.files[".htaccess"]
-    assert (site.config.salts, site.config.constants, site.config.unused_variables) == ({"AUTH_KEY": "salt"}, {"WP_ENV": "'production'"}, {"MAPS_KEY"})
+    assert (site.config.salts, site.config.constants) == ({"AUTH_KEY": "salt"}, {"WP_ENV": "'production'"})
+    assert site.config.unused_variables == {"MAPS_KEY"}
 
 
 @pytest.mark.parametrize("upload_path", ["media", "/home/acme/www/media/"])

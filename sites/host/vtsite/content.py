@@ -9,7 +9,24 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from vtsite import caches, credentials, custom_config, database, disk_space, environment, files, health, journal, persistent, process, rehearsal, releases, rewrite_tables, scratch, wordpress
+from vtsite import (
+    caches,
+    credentials,
+    custom_config,
+    database,
+    disk_space,
+    environment,
+    files,
+    health,
+    journal,
+    persistent,
+    process,
+    rehearsal,
+    releases,
+    rewrite_tables,
+    scratch,
+    wordpress,
+)
 from vtsite.errors import StepError
 from vtsite.layout import Layout
 from vtsite.model import Env

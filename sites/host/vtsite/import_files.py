@@ -108,8 +108,9 @@ def _complete_rules(htaccess: Path, tree: Path) -> None:
     if htaccess.is_symlink():
         htaccess.unlink()
         htaccess.write_bytes(rules)
-    if stated := _USER_FILE.search(rules):
-        places = (parent / suffix for suffix in _suffixes(os.fsdecode(stated[1])) for parent in htaccess.parents if parent.is_relative_to(tree))
+    # With several password files, one stand-in would admit the users of one section to the others.
+    if len(stated := list(set(_USER_FILE.findall(rules)))) == 1:
+        places = (parent / suffix for suffix in _suffixes(os.fsdecode(stated[0])) for parent in htaccess.parents if parent.is_relative_to(tree))
         if passwords := next((place.read_bytes() for place in places if _is_small_file(place, tree)), None):
             _remove(htaccess.with_name(".htpasswd"))
             htaccess.with_name(".htpasswd").write_bytes(passwords)

@@ -1,6 +1,5 @@
 """Replaces an environment's content with a site from elsewhere."""
 
-import json
 import os
 import re
 from collections.abc import Sequence
@@ -11,13 +10,26 @@ from typing import Any
 
 import pymysql
 
-from vtsite import content, custom_config, environment, import_files, import_source, legacy_charset, process, releases, rewrite_tables, scratch, sqldump
+from vtsite import (
+    content,
+    custom_config,
+    environment,
+    htaccess,
+    import_files,
+    import_source,
+    legacy_charset,
+    process,
+    releases,
+    rewrite_tables,
+    scratch,
+    sqldump,
+)
 from vtsite.credentials import SALTS
 from vtsite.database import execute, quote
 from vtsite.errors import StepError
 from vtsite.import_files import Arranged, name_all
 from vtsite.import_source import Source, Upload
-from vtsite.layout import PACKAGE, Layout, checked_name
+from vtsite.layout import Layout, checked_name
 from vtsite.model import Env
 from vtsite.rewrite import UrlRewriter
 from vtsite.step import Context, step
@@ -144,11 +156,9 @@ def _prepare_files(ctx: Context, stage: content.Stage, source: Source, site: Arr
     if not source.web_root:
         _copy_core(ctx.env, release)
         ctx.log("the archive has no WordPress core, so the environment's version is used")
-    paths = [uploads / name.removeprefix(_UPLOADS) if name.startswith(_UPLOADS) else release / name for name in site.htaccess_files]
-    report = process.run(["php", PACKAGE / "php/htaccess/report.php"], Layout(ctx.env).user, b"".join(bytes(path) + b"\0" for path in paths))
-    for name, problems in zip(site.htaccess_files, json.loads(report.stdout), strict=True):
-        if problems:
-            stage.warn(f"{name}: {'; '.join(problems)}")
+    paths = {name: uploads / name.removeprefix(_UPLOADS) if name.startswith(_UPLOADS) else release / name for name in site.htaccess_files}
+    for problem in htaccess.problems(ctx.env, paths):
+        stage.warn(problem)
 
 
 def _copy_core(env: Env, release: Path) -> None:

@@ -17,12 +17,12 @@ def exchange(first: Path, second: Path) -> None:
 
 def is_directory(path: Path) -> bool:
     """Whether it is a directory that is reached without a link."""
-    return path.is_dir() and path.resolve() == path
+    return os.path.isdir(path) and path.resolve() == path
 
 
 def links_to_a_store(place: Path, shared: Path) -> bool:
     """A release that was copied from another environment links to that one's store."""
-    return place.is_symlink() and place.readlink().parts[-2:] == shared.parts[-2:]
+    return os.path.islink(place) and place.readlink().parts[-2:] == shared.parts[-2:]
 
 
 def adopt(place: Path, shared: Path) -> None:

@@ -117,11 +117,11 @@ def losses(baseline: Baseline, target: Snapshot) -> tuple[Change, ...]:
     return (*content_changes(baseline.target, target), *_item_changes("option", baseline.target.options, target.options))
 
 
-def outdated(checked: Drift, current: Drift, selected: Collection[str]) -> list[str]:
-    """The components, plugins and selected options that are no longer as the user saw them."""
+def outdated(checked: Drift, current: Drift, selected: Collection[str], kept: Collection[str] = ()) -> list[str]:
+    """The components, plugins and selected options that are no longer as the user saw them. A kept component stays as it is by then."""
 
     def relevant(drift: Drift) -> set[tuple[str, object]]:
-        code = {(each.name, (each.changed_in, each.digest)) for each in drift.code}
+        code = {(each.name, (each.changed_in, each.digest)) for each in drift.code if each.name not in kept}
         chosen = {(f"option/{each.name}", (each.conflict, each.digest)) for each in drift.options if each.name in selected}
         return {*code, *chosen, *((f"the activation of {plugin}", None) for plugin in (*drift.activates, *drift.deactivates))}
 

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import os
 import re
 import zlib
 from collections import defaultdict
@@ -66,7 +67,7 @@ def snapshot(env: Env) -> Snapshot:
     layout, release = Layout(env), releases.require_current(env)
     listing = _digests(env, "metadata", layout.uploads)
     for directory in set(persistent.paths(env)).difference(persistent.WORKING_DATA):
-        if (layout.current / directory).is_dir():
+        if os.path.isdir(layout.current / directory):
             listing |= {f"/{directory}/{path}": digest for path, digest in _digests(env, "metadata", layout.current / directory).items()}
     uploads = {path: zlib.crc32(digest.encode()) for path, digest in listing.items()}
     with scratch.connect(env, layout.database) as connection:

@@ -78,7 +78,7 @@ def _recheck(ctx: Context, params: Params) -> _Observed:
     ctx.log("comparing the environments again")
     baseline.require_same_persistent_dirs(ctx.source, ctx.env)
     recorded, source, target = baseline.load(ctx.source), observe.snapshot(ctx.source), observe.snapshot(ctx.env)
-    if changed := drift.outdated(params.checked, drift.compare(recorded, source, target), params.options):
+    if changed := drift.outdated(params.checked, drift.compare(recorded, source, target), params.options, params.keep):
         raise changed_since_check(ctx.source, changed)
     return _Observed(recorded, source, target, components.merge(source.files, target.files, params.keep))
 

@@ -21,13 +21,17 @@ final class Access
     /** @param array<list<Directive>> $files the files that apply, outermost first */
     public function __construct(private readonly Request $request, array $files)
     {
-        // Apache applies the Files sections of all directories after the other directives of all directories.
-        $scopes = array_values($files);
-        for ($index = 0; $index < count($scopes); $index++) {
-            $directives = $this->forMethod($scopes[$index]);
+        // Apache applies the directives of all directories, then their Files sections, and then their If sections.
+        [$scopes, $conditional] = [array_values($files), []];
+        while (($scope = array_shift($scopes) ?? array_shift($conditional)) !== null) {
+            $directives = $this->forMethod($scope);
             $this->merge($directives);
-            foreach (array_filter($directives, static fn ($each) => $each->coversFile($request)) as $section) {
-                $scopes[] = $section->children;
+            foreach ($directives as $each) {
+                if ($each->coversFile($request)) {
+                    $scopes[] = $each->children;
+                } elseif ($each->coversVisitor($request)) {
+                    $conditional[] = $each->children;
+                }
             }
         }
     }
@@ -42,10 +46,11 @@ final class Access
         return new Answer(!$this->closed && $this->wantsPassword && ($byHost || $either) ? 401 : 403);
     }
 
-    /** Whether a section such as If, whose condition is not evaluated, may refuse a request. */
+    /** Whether a section whose condition is not evaluated may refuse a request. */
     public static function closes(Directive $section): bool
     {
-        return !in_array($section->name, self::SECTIONS, true) && self::restricts($section->children);
+        return $section->children && !in_array($section->name, self::SECTIONS, true)
+            && Expression::applies($section, null) === null && self::restricts($section->children);
     }
 
     private static function restricts(array $directives): bool

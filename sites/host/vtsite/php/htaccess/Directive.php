@@ -9,6 +9,8 @@ final class Directive
 {
     /** @var list<Directive> */
     public array $children = [];
+    /** For a section, the directive before it. */
+    public ?Directive $previous = null;
 
     /** @param list<string> $arguments */
     public function __construct(
@@ -38,6 +40,12 @@ final class Directive
         return $this->name === '<files' && $this->argument(0) !== '~'
             ? fnmatch($this->argument(0), $name)
             : (bool) $this->match($this->argument($this->name === '<files' ? 1 : 0), $name);
+    }
+
+    /** A health check is exempt, because a condition singles out some visitors. */
+    public function coversVisitor(Request $request): bool
+    {
+        return $this->children && !$request->isHealthCheck && Expression::applies($this, $request);
     }
 
     public function coversMethod(Request $request): bool

@@ -26,7 +26,7 @@ final class Parser
     /** @return list<Directive> */
     public static function parse(string $text, string $file): array
     {
-        if (str_contains($text, "\0")) {
+        if (preg_match('/[\x00-\x08\x1b]/', $text)) {
             throw new InvalidRules($file, 'it is not plain text; save it as UTF-8');
         }
         $open = [new Directive('', [], $file, 0)];
@@ -39,6 +39,7 @@ final class Parser
                 if ($section->name !== '<' . substr($name, 2)) {
                     throw new InvalidRules($file, "line $number closes a section that is not open");
                 }
+                $section->previous = end(end($open)->children) ?: null;
                 array_push(end($open)->children, ...self::resolve($section));
             } elseif (!str_starts_with($name, '<')) {
                 end($open)->children[] = $directive;

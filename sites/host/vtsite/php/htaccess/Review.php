@@ -52,6 +52,8 @@ final class Review
         $hostNames = preg_grep('~^(from|all|env=.*|[\d./]+|.*:.*)$~i', $each->arguments, PREG_GREP_INVERT);
         return match (true) {
             Access::closes($each) => "the section $name is not evaluated, so its directory is closed",
+            str_ends_with($name, 'if') && $each->children && preg_match(Rewrites::ADDRESS, $each->argument(0))
+                => 'only access rules are applied under a condition on the scheme or hostname',
             $name === 'authuserfile' && !Passwords::file($each) => 'closed until you create .htpasswd beside it',
             $name === 'require' && !in_array($provider, Access::PROVIDERS, true) => 'require matches no visitor',
             in_array($name, ['allow', 'deny'], true) && $hostNames => 'host names match no visitor',
@@ -60,6 +62,7 @@ final class Review
                 => 'internal rewrites are not applied, and the files that they hide are closed',
             $name === 'options' && !preg_grep('/^\+?(indexes|execcgi|includes|multiviews)$/i', $each->arguments),
             $name === 'rewriteoptions' && $each->keyword() === 'inherit',
+            Expression::applies($each, null) !== null,
             in_array($each->name, self::APPLIED, true) => null,
             default => "$name is ignored",
         };

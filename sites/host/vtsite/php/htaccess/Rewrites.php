@@ -17,7 +17,9 @@ final class Rewrites
         'redirect' => 'r', 'skip' => 's', 'chain' => 'c', 'env' => 'e', 'proxy' => 'p', 'qsappend' => 'qsa',
         'qsdiscard' => 'qsd',
     ];
-    private const ADDRESS = '/HTTPS|HTTP_HOST|SERVER_(NAME|PORT)|SCHEME|FORWARDED.(PROTO|SSL)|X.PROTO|CF.VISITOR/i';
+    public const ADDRESS = '/HTTPS|HTTP_HOST|SERVER_(NAME|PORT)|SCHEME|FORWARDED.(PROTO|SSL)|X.PROTO|CF.VISITOR/i';
+    /** Apache has values for these. A name that it does not know either is empty. */
+    private const UNKNOWN_VARIABLES = '/^(TIME|LA-|SSL:|CONN_|CONTEXT_|IPV6|IS_SUBREQ|REMOTE_USER|AUTH_TYPE)/i';
     private const SMALLER_VARIANT = '/^[^?]*(\.(webp|avif|gz|br)|_gzip)$|webp-on-demand\.php/';
 
     private string $base;
@@ -52,7 +54,7 @@ final class Rewrites
         preg_match_all('/%\{([^}]*)\}/', $condition->argument(0), $names);
         return $condition->keyword() !== 'expr'
             && !str_contains($condition->argument(0), '${')
-            && !preg_grep(Request::VARIABLES, $names[1], PREG_GREP_INVERT)
+            && !preg_grep(self::UNKNOWN_VARIABLES, $names[1])
             && !preg_match('/^!?([<>]|-(eq|ne|[gl][et]) ?\d|-[UxhL]$)/', $condition->argument(1));
     }
 

@@ -15,6 +15,9 @@ final class Rules
         '/wp-content/uploads/edd/' => "Deny from all\n<Files ~ \.(jpe?g|png|gif|webp)$>\nAllow from all\n</Files>",
     ];
 
+    /** Lasts for one request, which may be evaluated twice. */
+    private static array $parsed = [];
+
     /** Returns null if nginx may serve the request. */
     public static function decide(Request $request): ?Answer
     {
@@ -39,7 +42,7 @@ final class Rules
             $directory .= "$name/";
             $file = "$request->root$directory.htaccess";
             if (is_file($file)) {
-                $files[$directory] = Parser::read($file);
+                $files[$directory] = self::$parsed[$file] ??= Parser::read($file);
             } elseif (!is_dir($request->root . $directory)) {
                 break;
             } elseif (isset(self::DEFAULTS[$directory])) {
@@ -49,14 +52,18 @@ final class Rules
         return $files;
     }
 
-    /** Replaces each Files or Limit section that applies to the request with its content. */
+    /** Replaces each Files, Limit or If section that applies to the request with its content. */
     private static function flatten(array $directives, Request $request): array
     {
-        return array_merge(...array_map(
-            static fn (Directive $each): array => $each->coversFile($request) || $each->coversMethod($request)
-                ? self::flatten($each->children, $request) : [$each],
-            $directives,
-        ));
+        $flat = [];
+        foreach ($directives as $each) {
+            // Redirects that depend on the scheme or the hostname are vt's own job.
+            $redirectsToAddress = $each->children && preg_match(Rewrites::ADDRESS, $each->argument(0));
+            $applies = $each->coversFile($request) || $each->coversMethod($request)
+                || (!$redirectsToAddress && $each->coversVisitor($request));
+            array_push($flat, ...($applies ? self::flatten($each->children, $request) : [$each]));
+        }
+        return $flat;
     }
 
     private static function setVariables(Directive $rule, Request $request): void

@@ -14,6 +14,11 @@ require __DIR__ . '/autoload.php';
 $request = new Request($_SERVER);
 try {
     $answer = Rules::decide($request);
+    // A CDN must not store what an unknown visitor would be refused.
+    $stranger = ['REMOTE_ADDR' => '0.0.0.0', 'HTTP_AUTHORIZATION' => '', 'HTTP_COOKIE' => ''] + $_SERVER;
+    if ($answer === null && $request->dependsOnVisitor && Rules::decide(new Request($stranger))) {
+        header('X-Vt-Cache-Control: private');
+    }
 } catch (InvalidRules $error) {
     error_log("vt: refused a request because of $error->path: {$error->getMessage()}");
     $answer = new Answer(403);

@@ -18,6 +18,10 @@ final class PageCachePolicy
 
     private bool $ended = false;
 
+    public function __construct(private readonly string $query)
+    {
+    }
+
     public function register(): void
     {
         header(self::UNDECIDED);
@@ -34,11 +38,30 @@ final class PageCachePolicy
         if (headers_sent()) {
             return $output;
         }
-        if ($private) {
+        if ($private || $this->dependsOnQuery($output)) {
             header('X-Accel-Expires: 0');
         } elseif ($this->ended && $phase & PHP_OUTPUT_HANDLER_FINAL && in_array(self::UNDECIDED, headers_list())) {
             header_remove('X-Accel-Expires');
         }
         return $output;
+    }
+
+    /** A cacheable request has only tracking parameters, and visitors with other values get the same response. */
+    private function dependsOnQuery(string $output): bool
+    {
+        $parameters = array_filter(explode('&', $this->query));
+        if ($parameters && (http_response_code() !== 200 || preg_grep('/^Content-Encoding:/i', headers_list()))) {
+            return true;
+        }
+        $page = $parameters ? urldecode(html_entity_decode($output)) : '';
+        foreach (array_map(urldecode(...), $parameters) as $parameter) {
+            $value = explode('=', $parameter, 2)[1] ?? '';
+            // A short value, such as "email", occurs in most pages by chance.
+            $forms = strlen($value) >= 16 ? [$value] : [$parameter, "value=\"$value\"", "value='$value'"];
+            if (array_filter($forms, static fn (string $form): bool => str_contains($page, $form))) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -42,7 +42,7 @@ if (VT_PAGE_CACHE && !VT_REHEARSAL) {
     (new Vt\PagePurge())->register();
     if (PHP_SAPI !== 'cli' && ($_SERVER['VT_UNCACHEABLE'] ?? '') !== '1') {
         require __DIR__ . '/PageCachePolicy.php';
-        (new Vt\PageCachePolicy())->register();
+        (new Vt\PageCachePolicy($_SERVER['QUERY_STRING'] ?? ''))->register();
     }
 }
 

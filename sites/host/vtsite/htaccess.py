@@ -1,0 +1,16 @@
+"""Reports what php/htaccess cannot apply. The files are parsed by that code, as the environment's user."""
+
+import json
+from collections.abc import Mapping
+from pathlib import Path
+
+from vtsite import process
+from vtsite.layout import PACKAGE, Layout
+from vtsite.model import Env
+
+
+def problems(env: Env, files: Mapping[str, Path]) -> list[str]:
+    """Returns one message for each file that has any. `files` has the paths by their names in messages."""
+    paths = b"".join(bytes(path) + b"\0" for path in files.values())
+    report = json.loads(process.run(["php", PACKAGE / "php/htaccess/report.php"], Layout(env).user, paths, timeout=120).stdout)
+    return [f"{name}: {'; '.join(found)}" for name, found in zip(files, report, strict=True) if found]
