@@ -90,6 +90,7 @@ components:
       properties:
         issuer: { type: string }
         expires_at: { $ref: "#/components/schemas/Time" }
+        issued_at: { $ref: "#/components/schemas/Time" }
       required: [issuer, expires_at]
     SiteDomainStatus:
       type: object

@@ -85,6 +85,11 @@ paths:
                   maxItems: 20
                   items: { type: string, maxLength: 500, pattern: "^/[!-~]*$" }
                   description: Paths that the health check requests in addition to its own.
+                persistent_dirs:
+                  type: [array, "null"]
+                  maxItems: 20
+                  items: { type: string, maxLength: 200 }
+                  description: "Directories of the web root that all releases share, in addition to the uploads and the defaults."
       responses:
         "200": { $ref: "#/components/responses/JobMutation" }
         "202": { $ref: "#/components/responses/JobMutation" }
@@ -169,6 +174,11 @@ components:
           maxItems: 20
           items: { type: string, maxLength: 500, pattern: "^/[!-~]*$" }
           description: Paths that the health check requests in addition to its own.
+        persistent_dirs:
+          type: array
+          maxItems: 20
+          items: { type: string, maxLength: 200 }
+          description: "Directories of the web root that all releases share, in addition to the uploads and the defaults."
       required: [php_memory_mb, php_upload_mb, php_max_execution_seconds, php_workers, page_cache, object_cache, file_modifications, basic_auth, mail, cron, outbound_http, ssh_keys, health_paths]
     SiteEnv:
       type: object

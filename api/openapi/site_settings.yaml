@@ -40,6 +40,10 @@ paths:
                 wordpress_api_url: { type: [string, "null"], maxLength: 500 }
                 wp_cli_url: { type: [string, "null"], maxLength: 500 }
                 wp_cli_sha256: { type: [string, "null"], maxLength: 64, pattern: "^[0-9a-f]{64}$" }
+                trusted_proxies:
+                  type: [array, "null"]
+                  maxItems: 500
+                  items: { type: string, maxLength: 50 }
       responses:
         "200": { $ref: "#/components/responses/SiteSettingsMutation" }
         "202": { $ref: "#/components/responses/SiteSettingsMutation" }
@@ -72,6 +76,10 @@ components:
         wordpress_api_url: { type: string, description: A mirror of api.wordpress.org. }
         wp_cli_url: { type: string }
         wp_cli_sha256: { type: string }
+        trusted_proxies:
+          type: array
+          items: { type: string }
+          description: The addresses or networks of CDNs and load balancers whose X-Forwarded-For header is trusted.
         smtp_password_set: { type: boolean }
         dns01_credentials_set: { type: boolean }
       required: [smtp_password_set, dns01_credentials_set]

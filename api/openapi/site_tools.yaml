@@ -44,6 +44,7 @@ paths:
                   maxItems: 200
                   items: { type: string }
                   description: The arguments after wp. No shell interprets them.
+                stdin: { type: string, description: "Standard input as Base64, at most 4 MiB before encoding." }
               required: [args]
       responses:
         "200":

@@ -12,6 +12,8 @@ interface Setting {
   type?: 'email' | 'number' | 'textarea' | 'password';
   /** The flag that reads the value from a file. */
   fileFlag?: string;
+  /** The flag of a setting that is a list. */
+  listFlag?: string;
 }
 
 const GROUPS: Record<string, Partial<Record<keyof Change, Setting>>> = {
@@ -21,6 +23,12 @@ const GROUPS: Record<string, Partial<Record<keyof Change, Setting>>> = {
       hint: 'Each environment gets a hostname below it. Create a wildcard DNS record for it.',
     },
     backup_retention_days: { label: 'Backup retention in days', type: 'number', hint: "The default is the cluster's." },
+    trusted_proxies: {
+      label: 'Trusted proxies',
+      type: 'textarea',
+      hint: 'The addresses or networks of your CDN or load balancer, separated by commas or line breaks.',
+      listFlag: '--trusted-proxy',
+    },
   },
   'Outgoing mail': {
     smtp_host: { label: 'SMTP host' },
@@ -77,7 +85,7 @@ function Group({ title, group, current }: { title: string; group: [string, Setti
   const readOnly = useDenial('admin');
   // A new key empties the form, so that it does not retain a secret.
   const [saves, setSaves] = useState(0);
-  const stored: Record<string, string | number | boolean | undefined> = current;
+  const stored: Record<string, string | string[] | number | boolean | undefined> = current;
   const text = (name: string) => String(stored[name] ?? '');
   const isSet = (name: string) => stored[`${name}_set`] === true;
 
@@ -108,7 +116,8 @@ function Group({ title, group, current }: { title: string; group: [string, Setti
         fields={Object.fromEntries(fields)}
         submitLabel="Save"
         command={(values) => {
-          const flags = edits(values).map(({ name, value, fileFlag }): Words => {
+          const flags = edits(values).map(({ name, value, fileFlag, listFlag }): Words => {
+            if (value && listFlag) return [listFlag, splitList(value).join(',')];
             const flag = name.replaceAll('_', '-');
             return !value ? ['--unset', name] : fileFlag ? [fileFlag, 'FILE'] : [`--${flag}`, value];
           });
@@ -116,10 +125,7 @@ function Group({ title, group, current }: { title: string; group: [string, Setti
         }}
         onSubmit={async (values, key) => {
           const body: Change = Object.fromEntries(
-            edits(values).map(({ name, value, type }) => [
-              name,
-              !value ? null : name === 'dns01_credentials' ? credentials(value) : type === 'number' ? +value : value,
-            ]),
+            edits(values).map(({ name, value, ...setting }) => [name, parse(name, value, setting)]),
           );
           const response = await send(
             'patch',
@@ -134,6 +140,14 @@ function Group({ title, group, current }: { title: string; group: [string, Setti
       />
     </div>
   );
+}
+
+const splitList = (text: string) => text.split(/[\s,]+/).filter(Boolean);
+
+function parse(name: string, value: string, { type, listFlag }: Setting) {
+  if (!value) return null;
+  if (listFlag) return splitList(value);
+  return name === 'dns01_credentials' ? credentials(value) : type === 'number' ? +value : value;
 }
 
 function credentials(text: string): Record<string, string> {

@@ -30,7 +30,10 @@ const FEATURES = {
 type Scalar = keyof (typeof CACHES & typeof LIMITS & typeof FEATURES);
 
 const configure = (env: Env, wanted: Change, key: string) =>
-  send('patch', `${ENV}/settings`, envPath(env), { body: changed(env.settings, wanted), key });
+  send('patch', `${ENV}/settings`, envPath(env), {
+    body: changed({ persistent_dirs: [], ...env.settings }, wanted),
+    key,
+  });
 
 export function Settings({ env }: EnvProps) {
   const purge = (
@@ -112,7 +115,7 @@ function Group({ env, title, settings, children }: GroupProps) {
 }
 
 function Deploys({ env }: EnvProps) {
-  const { file_modifications, health_paths } = env.settings;
+  const { file_modifications, health_paths, persistent_dirs = [] } = env.settings;
   const edit = (
     <JobAction
       label="Edit"
@@ -132,6 +135,13 @@ function Deploys({ env }: EnvProps) {
           initial: health_paths.join('\n'),
           hint: "One per line, such as /checkout/. They are requested in addition to vt's own checks.",
         },
+        persistent_dirs: {
+          label: 'Persistent directories',
+          type: 'textarea',
+          rows: 3,
+          initial: persistent_dirs.join('\n'),
+          hint: 'One per line, such as wp-content/invoices. All releases share them, like the uploads.',
+        },
       }}
       command={(values) => [
         'vt',
@@ -140,11 +150,16 @@ function Deploys({ env }: EnvProps) {
         envLabel(env),
         ['--file-modifications', values.open ? 'open' : 'locked'],
         lines(values.health_paths).map((path) => ['--health-path', path]),
+        lines(values.persistent_dirs).map((path) => ['--persistent-dir', path]),
       ]}
       run={(values, key) =>
         configure(
           env,
-          { file_modifications: values.open ? 'open' : 'locked', health_paths: lines(values.health_paths) },
+          {
+            file_modifications: values.open ? 'open' : 'locked',
+            health_paths: lines(values.health_paths),
+            persistent_dirs: lines(values.persistent_dirs),
+          },
           key,
         )
       }
@@ -153,7 +168,11 @@ function Deploys({ env }: EnvProps) {
   return (
     <Section title="Code and health checks" actions={edit}>
       <KeyValues
-        items={{ 'File modifications': capitalize(file_modifications), 'Health check paths': health_paths.join(', ') }}
+        items={{
+          'File modifications': capitalize(file_modifications),
+          'Health check paths': health_paths.join(', '),
+          'Persistent directories': persistent_dirs.join(', '),
+        }}
       />
     </Section>
   );

@@ -78,6 +78,13 @@ final class ConfigureCommand extends VtCommand {
             description = "Path that the health check also requests; repeatable; replaces the list, and '' clears it")
     private @Nullable List<String> healthPaths;
 
+    @Option(
+            names = "--persistent-dir",
+            paramLabel = "PATH",
+            description =
+                    "Directory of the web root that all releases share; repeatable; replaces the list, and '' clears it")
+    private @Nullable List<String> persistentDirs;
+
     @Mixin
     private JobWait wait;
 
@@ -95,13 +102,8 @@ final class ConfigureCommand extends VtCommand {
                 .put("mail", isOn("--mail", mail))
                 .put("cron", isOn("--cron", cron))
                 .put("outbound_http", isOn("--outbound-http", outboundHttp))
-                .put(
-                        "health_paths",
-                        healthPaths == null
-                                ? null
-                                : healthPaths.stream()
-                                        .filter(path -> !path.isEmpty())
-                                        .toList());
+                .put("health_paths", nonEmpty(healthPaths))
+                .put("persistent_dirs", nonEmpty(persistentDirs));
         SiteEnvRef env = SiteEnvRef.resolve(session, name);
         String activity = "configuring " + env.label();
         Doc response = session.change("PATCH", env.path() + "/settings", body.fields(), activity);
@@ -111,6 +113,12 @@ final class ConfigureCommand extends VtCommand {
                 activity,
                 "configured " + env.label(),
                 new Receipt.Next("describe", "vt sites describe " + env.label()));
+    }
+
+    private static @Nullable List<String> nonEmpty(@Nullable List<String> paths) {
+        return paths == null
+                ? null
+                : paths.stream().filter(path -> !path.isEmpty()).toList();
     }
 
     private @Nullable Boolean isOn(String flag, @Nullable String value) {

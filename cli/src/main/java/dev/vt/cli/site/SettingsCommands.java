@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,9 +44,16 @@ final class SettingsCommands {
             }
             Table table = new Table("SETTING", "VALUE");
             new TreeSet<>(settings.members().keySet())
-                    .forEach(name -> table.row(name, name.endsWith("_pem") ? "(set)" : settings.str(name)));
+                    .forEach(name -> table.row(name, name.endsWith("_pem") ? "(set)" : text(settings.get(name))));
             table.print(session.out(), session.width());
             return 0;
+        }
+
+        private static String text(Doc value) {
+            return value.text()
+                    .orElseGet(() -> value.items().stream()
+                            .flatMap(item -> item.text().stream())
+                            .collect(Collectors.joining(",")));
         }
     }
 
@@ -127,6 +135,13 @@ final class SettingsCommands {
         private @Nullable String wpCliSha256;
 
         @Option(
+                names = "--trusted-proxy",
+                paramLabel = "NETWORK",
+                split = ",",
+                description = "Address or network of a CDN or load balancer; repeatable; replaces the list")
+        private @Nullable List<String> trustedProxies;
+
+        @Option(
                 names = "--unset",
                 paramLabel = "SETTING",
                 description = "Restore the default of a setting, such as smtp_password; repeatable")
@@ -154,6 +169,7 @@ final class SettingsCommands {
                     .put("wordpress_api_url", apiUrl)
                     .put("wp_cli_url", wpCliUrl)
                     .put("wp_cli_sha256", wpCliSha256)
+                    .put("trusted_proxies", trustedProxies)
                     .fields();
             unset.forEach(name -> body.put(name.replace('-', '_'), null));
             if (body.isEmpty()) {

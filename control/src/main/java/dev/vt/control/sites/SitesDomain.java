@@ -121,9 +121,9 @@ public final class SitesDomain {
         this.queue = new JobFeature(new JobServices(
                 context, cluster.serverId, config, cluster.metrics, jobs, hosts, envs, requests, runner, shell));
 
-        HostConfigureJob.register(jobs, hosts, settings);
+        HostConfigureJob configureHost = HostConfigureJob.register(jobs, hosts, settings);
         features.add(new SettingsFeature(context.mutations(), context.system(), settings));
-        features.add(new SiteHostFeature(context, hosts, sites, jobs, runner, compute.vms));
+        features.add(new SiteHostFeature(context, hosts, sites, jobs, runner, compute.vms, configureHost));
         features.add(new SiteFeature(
                 context,
                 hosts,

@@ -16,6 +16,8 @@ import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestSites;
 import dev.vt.kernel.Json;
 import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -165,6 +167,64 @@ class DomainsAndToolsTest {
                 .isEqualTo("invalid_argument");
         sites.succeed(client.post(env + "/ssh-keys/remove", json("{'key': 'laptop'}")));
         assertThat(sites.get(env + "/ssh-keys").path("items")).isEmpty();
+    }
+
+    @Test
+    void standardInputReachesWpCli() {
+        hosts.onSend("wp_with_input", "{\"exit_code\": 0}\n".getBytes(UTF_8));
+        ObjectNode command = json("{'args': ['db', 'query']}");
+        String largest = Base64.getEncoder().encodeToString(new byte[4 << 20]);
+        assertThat(client.post(env + "/wp", command.put("stdin", largest)).status())
+                .isEqualTo(200);
+        assertThat(hosts.requests("send wp_with_input").getLast().at("/params/stdin").asText())
+                .hasSameSizeAs(largest);
+        for (String invalid : List.of("AAAA" + largest, "SELECT 1", "YQ")) {
+            assertThat(client.post(env + "/wp", command.put("stdin", invalid)).code())
+                    .isEqualTo("invalid_argument");
+        }
+    }
+
+    @Test
+    void persistentDirectoriesAreValidatedAndInheritedByCopies() {
+        for (String path :
+                List.of("/etc", "a/../b", "a b", "wp-content", "wp-content/plugins", "wp-content/uploads/a")) {
+            assertThat(client.patch(env + "/settings", json("{'persistent_dirs': ['" + path + "']}"))
+                            .code())
+                    .as(path)
+                    .isEqualTo("invalid_argument");
+        }
+        sites.succeed(client.patch(env + "/settings", json("{'persistent_dirs': ['wp-content/invoices']}")));
+        sites.staging(env, "staging");
+        assertThat(hosts.requests("env_create")
+                        .getLast()
+                        .at("/env/persistent_dirs/0")
+                        .asText())
+                .isEqualTo("wp-content/invoices");
+        sites.succeed(client.patch(env + "/settings", json("{'persistent_dirs': []}")));
+        assertThat(hosts.requests("env_configure").getLast().at("/env/persistent_dirs"))
+                .isEmpty();
+    }
+
+    @Test
+    void trustedProxiesAreValidatedAndSentToTheHosts() {
+        String settings = sites.org() + "/site-settings";
+        for (String proxy : List.of("cdn.test", "10.1", "0.0.0.0/0", "192.0.2.0/33", "192.0.2.1;")) {
+            assertThat(client.patch(settings, json("{'trusted_proxies': ['" + proxy + "']}"))
+                            .code())
+                    .as(proxy)
+                    .isEqualTo("invalid_argument");
+        }
+        sites.succeed(client.patch(settings, json("{'trusted_proxies': ['192.0.2.7', '2001:db8::/48']}")));
+        assertThat(hosts.requests("host_configure").getLast().at("/settings/trusted_proxies"))
+                .hasSize(2);
+    }
+
+    @Test
+    void aHostThatAnEarlierVersionConfiguredIsUpdated() {
+        hosts.facts(FakeHosts.HEALTHY + "revision=0\n");
+        server.restart();
+        sites = new TestSites(server.operator(), sites.org(), hosts, sites.hostId());
+        sites.await(sites.org() + "/jobs", page -> page.toString().contains("host_configure"));
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class FakeHosts implements HostRunner {
     /** @param name the name of a playbook, or the arguments of vt-site, such as {@code query logs} */
     public record Invocation(String name, JsonNode request) {}
 
-    private static final String HEALTHY =
+    public static final String HEALTHY =
             "os=debian\nversion=12\nsystemd=yes\nroot=yes\npython=yes\nprovisioned=yes\nfree_kib=9000000\n";
 
     private final Map<String, Behavior> behaviors = new ConcurrentHashMap<>();

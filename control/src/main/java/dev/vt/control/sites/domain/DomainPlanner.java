@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Derives a domain's status from its host's report, and decides what to do next. Pure. */
 final class DomainPlanner {
-    /** certbot renews 30 days before expiry, so less than this means that renewals are failing. */
-    static final Duration EXPIRY_WARNING = Duration.ofDays(14);
+    private static final Duration MAX_EXPIRY_WARNING = Duration.ofDays(14);
+
+    /** certbot renews when a third of the lifetime remains, or earlier, so a sixth means that renewals are failing. */
+    private static final int LIFETIME_PER_WARNING = 6;
 
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(10);
     private static final Duration MAX_DNS_INTERVAL = Duration.ofMinutes(15);
@@ -69,7 +71,14 @@ final class DomainPlanner {
     }
 
     private static boolean expiresSoon(Certificate certificate, Instant now) {
-        return certificate.expiresAt().isBefore(now.plus(EXPIRY_WARNING));
+        Duration remaining = Duration.between(now, certificate.expiresAt());
+        Instant issuedAt = certificate.issuedAt();
+        return remaining.compareTo(MAX_EXPIRY_WARNING) < 0
+                && (issuedAt == null
+                        || remaining
+                                        .multipliedBy(LIFETIME_PER_WARNING)
+                                        .compareTo(Duration.between(issuedAt, certificate.expiresAt()))
+                                < 0);
     }
 
     private static @Nullable String expiryProblem(Certificate certificate, Instant now, @Nullable String certbotError) {

@@ -36,7 +36,8 @@ record DomainStatus(
     record DnsRecord(String type, String name, String value) {}
 
     @Ref("SiteCertificate")
-    record Certificate(String issuer, Instant expiresAt) {}
+    record Certificate(
+            String issuer, Instant expiresAt, @Nullable Instant issuedAt) {}
 
     static DomainStatus unchecked(boolean tls) {
         return new DomainStatus(Dns.UNKNOWN, tls ? Tls.PENDING : Tls.DISABLED, null, List.of(), null);

@@ -4,6 +4,7 @@ import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.json.Schema.Size;
@@ -12,6 +13,7 @@ import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.sites.host.SshKeys;
 import dev.vt.kernel.Json;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The settings of an environment that the job {@code env_configure} applies. */
 @Ref("SiteEnvSettings")
@@ -35,8 +37,17 @@ public record EnvSettings(
         List<@Text(max = 2000) String> sshKeys,
 
         @Doc("Paths that the health check requests in addition to its own.") @Size(max = 20)
-        List<@Text(max = 500, pattern = "^/[!-~]*$") String> healthPaths)
+        List<@Text(max = 500, pattern = "^/[!-~]*$") String> healthPaths,
+
+        @Doc("Directories of the web root that all releases share, in addition to the uploads and the defaults.")
+        @Size(max = 20)
+        @OmitEmpty
+        List<@Text(max = 200) String> persistentDirs)
         implements RequestReader.Rules {
+    private static final Pattern DATA_DIRECTORY = Pattern.compile(
+            "(?!(wp-admin|wp-includes|wp-content/uploads)(/|$)|wp-content(/(plugins|themes|mu-plugins))?$)"
+                    + "\\w[\\w.-]*(/\\w[\\w.-]*){0,9}");
+
     public enum FileModifications {
         OPEN,
         LOCKED
@@ -46,16 +57,30 @@ public record EnvSettings(
     public static EnvSettings defaults(EnvKind kind) {
         boolean live = kind == EnvKind.PRODUCTION;
         return new EnvSettings(
-                256, 64, 60, 5, false, false, FileModifications.OPEN, !live, live, live, live, List.of(), List.of());
+                256,
+                64,
+                60,
+                5,
+                false,
+                false,
+                FileModifications.OPEN,
+                !live,
+                live,
+                live,
+                live,
+                List.of(),
+                List.of(),
+                List.of());
     }
 
-    /** Returns the settings of a new copy: the defaults, with the PHP limits and health paths of this environment. */
+    /** Returns the settings of a new copy: the defaults, with the PHP limits, health paths and persistent directories of this environment. */
     public EnvSettings forCopy(EnvKind kind) {
         return defaults(kind)
                 .with("php_memory_mb", phpMemoryMb)
                 .with("php_upload_mb", phpUploadMb)
                 .with("php_max_execution_seconds", phpMaxExecutionSeconds)
-                .with("health_paths", healthPaths);
+                .with("health_paths", healthPaths)
+                .with("persistent_dirs", persistentDirs);
     }
 
     public EnvSettings withPageCache(boolean enabled) {
@@ -84,5 +109,12 @@ public record EnvSettings(
                 sshKeys == null || sshKeys.stream().allMatch(key -> key != null && SshKeys.isPublicKey(key)),
                 "/ssh_keys",
                 "must be OpenSSH public keys, such as the content of ~/.ssh/id_ed25519.pub");
+        checks.that(
+                persistentDirs == null
+                        || persistentDirs.stream()
+                                .allMatch(path -> path != null
+                                        && DATA_DIRECTORY.matcher(path).matches()),
+                "/persistent_dirs",
+                "must be relative paths such as wp-content/invoices, and not WordPress's own directories");
     }
 }

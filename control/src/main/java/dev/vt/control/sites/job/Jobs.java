@@ -145,6 +145,11 @@ public final class Jobs extends ResourceQueries<Job> {
                 .findFirst();
     }
 
+    public Optional<Job> latest(SiteHost host, JobKind<?, ?> kind) {
+        return select("id = (SELECT max(id) FROM jobs WHERE host_id = ? AND type = ?)", host.id(), kind.type()).stream()
+                .findFirst();
+    }
+
     public Optional<Job> latestSucceeded(SiteEnv env, JobKind<?, ?> kind) {
         return select(
                         "id = (SELECT max(id) FROM jobs WHERE site_env_id = ? AND type = ? AND status = 'succeeded')",

@@ -28,11 +28,13 @@ final class HostChecks {
     /**
      * @param hostKey the key to pin, if this was the first contact or the user accepted a new key
      * @param noConnection why SSH could not sign in
+     * @param outdated whether the host needs the configuration of this version
      */
     record Result(
             @Nullable String hostKey,
             List<Finding> findings,
-            @Nullable Failure noConnection) {}
+            @Nullable Failure noConnection,
+            boolean outdated) {}
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -80,7 +82,11 @@ final class HostChecks {
                             ? keyChanged(host, runner.hostKey(target))
                             : failure);
         }
-        return new Result(newKey, HostProbe.findings(host, target, out.text(), clock.instant()), null);
+        return new Result(
+                newKey,
+                HostProbe.findings(host, target, out.text(), clock.instant()),
+                null,
+                HostProbe.outdated(out.text()));
     }
 
     private static Failure keyChanged(SiteHost host, String presented) {
@@ -98,7 +104,7 @@ final class HostChecks {
             case Failure.AUTHENTICATION -> "authentication";
             default -> failure.code();
         };
-        return new Result(newKey, List.of(HostProbe.finding(code, failure)), failure);
+        return new Result(newKey, List.of(HostProbe.finding(code, failure)), failure, false);
     }
 
     /** Records a result, unless the host's endpoint has changed since the check started. */

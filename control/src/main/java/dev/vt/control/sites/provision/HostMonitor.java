@@ -8,22 +8,27 @@ import dev.vt.control.sites.host.HostStatus;
 import dev.vt.control.sites.host.SiteHost;
 import dev.vt.control.sites.host.SiteHosts;
 import dev.vt.kernel.ProblemException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Gatherers;
 
-/** Checks the provisioned hosts periodically, and records what has changed. Runs on its reconciler thread, with a virtual thread per check. */
+/** Checks the provisioned hosts periodically, records what has changed, and updates outdated ones. Runs on its reconciler thread, with a virtual thread per check. */
 final class HostMonitor implements Reconciler {
     private static final int MAX_CONCURRENT_CHECKS = 8;
 
     private final SiteHosts hosts;
     private final HostChecks checks;
     private final SystemMutations system;
+    private final HostConfigureJob configure;
+    private final Clock clock;
 
-    HostMonitor(SiteHosts hosts, HostChecks checks, SystemMutations system) {
+    HostMonitor(SiteHosts hosts, HostChecks checks, SystemMutations system, HostConfigureJob configure, Clock clock) {
         this.hosts = hosts;
         this.checks = checks;
         this.system = system;
+        this.configure = configure;
+        this.clock = clock;
     }
 
     @Override
@@ -53,10 +58,16 @@ final class HostMonitor implements Reconciler {
             return new SystemMutations.Outcome.Refused(e.problem());
         }
         boolean sameStatus = (host.status() == HostStatus.ACTIVE) == (result.noConnection() == null);
-        if (sameStatus && codes(result.findings()).equals(codes(host.findings()))) {
+        boolean update = result.outdated() && configure.isDue(host, clock.instant());
+        if (!update && sameStatus && codes(result.findings()).equals(codes(host.findings()))) {
             return new SystemMutations.Outcome.Unchanged();
         }
-        return system.asSystem(name(), draft -> checks.record(draft, host, result));
+        return system.asSystem(name(), draft -> {
+            checks.record(draft, host, result);
+            if (update) {
+                configure.enqueue(draft, host);
+            }
+        });
     }
 
     private static List<String> codes(List<Finding> findings) {

@@ -1,5 +1,7 @@
 package dev.vt.control.sites.provision;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.vt.control.sites.host.Finding;
@@ -7,6 +9,8 @@ import dev.vt.control.sites.host.SiteHost;
 import dev.vt.control.sites.remote.ConnectionFailures;
 import dev.vt.control.sites.remote.Failure;
 import dev.vt.control.sites.remote.HostRunner;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +32,7 @@ final class HostProbe {
             { [ "$(id -u)" = 0 ] || sudo -n true; } </dev/null >/dev/null 2>&1 && echo root=yes
             command -v python3 >/dev/null && echo python=yes
             [ -e /usr/local/sbin/vt-site ] && [ -e /usr/sbin/nginx ] && echo provisioned=yes
+            echo "revision=$(cat /etc/vt-site/revision 2>/dev/null || echo 0)"
             df -Pk /srv /var/lib 2>/dev/null | awk 'NR > 1 && (least == "" || $4 < least) { least = $4 } END { print "free_kib=" least }'
             echo "time=$(date +%s)"
             """;
@@ -39,7 +44,24 @@ final class HostProbe {
     /** The findings that provisioning cannot get past. */
     static final Set<String> BLOCKING = Set.of("no_sudo", "no_python", "unsupported_os");
 
+    private static final long REVISION = bundledRevision();
+
     private HostProbe() {}
+
+    /** Whether an earlier version of vt wrote the configuration of the host and its environments. */
+    static boolean outdated(String output) {
+        String key = "revision=";
+        return output.lines().anyMatch(line -> line.startsWith(key) && number(line.substring(key.length())) < REVISION);
+    }
+
+    private static long bundledRevision() {
+        try (InputStream in =
+                requireNonNull(HostProbe.class.getResourceAsStream("/dev/vt/sites/host/vtsite/revision"))) {
+            return number(new String(in.readAllBytes(), UTF_8));
+        } catch (IOException e) {
+            throw new IllegalStateException("cannot read the revision of the host program", e);
+        }
+    }
 
     static List<Finding> findings(SiteHost host, HostRunner.Target target, String output, Instant now) {
         Map<String, String> facts = new HashMap<>();

@@ -105,21 +105,30 @@ public final class SiteHostFeature extends ResourceFeature<SiteHost, SiteHostEve
     private final Vms vms;
     private final HostChecks checks;
     private final ProvisionJob provisioning;
+    private final HostConfigureJob configure;
 
-    public SiteHostFeature(ServerContext context, SiteHosts hosts, Sites sites, Jobs jobs, HostRunner runner, Vms vms) {
+    public SiteHostFeature(
+            ServerContext context,
+            SiteHosts hosts,
+            Sites sites,
+            Jobs jobs,
+            HostRunner runner,
+            Vms vms,
+            HostConfigureJob configure) {
         super(context, SiteHost.TYPE, SiteHostEvent.CODEC, new SiteHostProjection());
         this.context = context;
         this.hosts = hosts;
         this.sites = sites;
         this.jobs = jobs;
         this.vms = vms;
+        this.configure = configure;
         this.checks = new HostChecks(hosts, runner, context.clock());
         this.provisioning = jobs.register(new ProvisionJob(hosts, checks));
     }
 
     @Override
     public List<Reconciler> reconcilers() {
-        return List.of(new HostMonitor(hosts, checks, context.system()));
+        return List.of(new HostMonitor(hosts, checks, context.system(), configure, context.clock()));
     }
 
     @Override

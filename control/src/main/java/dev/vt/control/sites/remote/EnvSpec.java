@@ -23,7 +23,8 @@ public record EnvSpec(
         boolean cron,
         boolean outboundHttp,
         List<String> sshKeys,
-        List<String> healthPaths) {
+        List<String> healthPaths,
+        List<String> persistentDirs) {
     public record ServerName(String name, boolean primary, boolean tls) {}
 
     public record Php(int memoryMb, int uploadMb, int maxExecutionSeconds, int workers) {}
@@ -50,6 +51,7 @@ public record EnvSpec(
                 settings.cron(),
                 settings.outboundHttp(),
                 settings.sshKeys(),
-                settings.healthPaths());
+                settings.healthPaths(),
+                settings.persistentDirs());
     }
 }

@@ -2,6 +2,7 @@ package dev.vt.control.sites.settings;
 
 import static java.util.Objects.requireNonNullElse;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,8 @@ public record HostSettings(
         @Nullable String acmeCaPem,
         @Nullable String previewDomain,
         @Nullable Smtp smtp,
-        @Nullable Dns01 dns01) {
+        @Nullable Dns01 dns01,
+        List<String> trustedProxies) {
     private static final String WP_CLI_URL =
             "https://github.com/wp-cli/wp-cli/releases/download/v2.12.0/wp-cli-2.12.0.phar";
     private static final String WP_CLI_SHA256 = "ce34ddd838f7351d6759068d09793f26755463b4a4610a5a5c0a97b68220d85c";
@@ -44,6 +46,7 @@ public record HostSettings(
     /** Whether the settings that a host stores are equal. It receives the others with each request. */
     boolean storesSameAs(HostSettings other) {
         return Objects.equals(smtp, other.smtp)
+                && trustedProxies.equals(other.trustedProxies)
                 && wpCliUrl.equals(other.wpCliUrl)
                 && wpCliSha256.equals(other.wpCliSha256);
     }
@@ -66,6 +69,7 @@ public record HostSettings(
                         : new Smtp(smtpHost, smtpPort, settings.smtpUsername(), credentials.smtpPassword()),
                 provider == null
                         ? null
-                        : new Dns01(provider, requireNonNullElse(credentials.dns01Credentials(), Map.of())));
+                        : new Dns01(provider, requireNonNullElse(credentials.dns01Credentials(), Map.of())),
+                requireNonNullElse(settings.trustedProxies(), List.of()));
     }
 }

@@ -20,7 +20,7 @@ public final class OrgSettings {
         this.vault = vault;
     }
 
-    /** Registers a listener for changes to the settings that hosts store: the SMTP relay and WP-CLI. It gets the draft and the org's id. */
+    /** Registers a listener for changes to the settings that hosts store: the SMTP relay, proxies and WP-CLI. It gets the draft and the org's id. */
     public void onHostSettingsChanged(BiConsumer<Draft, String> listener) {
         hostListeners.add(listener);
     }

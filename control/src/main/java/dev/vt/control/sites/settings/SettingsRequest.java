@@ -9,9 +9,13 @@ import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Size;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.kernel.Hostname;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,9 +48,12 @@ record SettingsRequest(
         @Text(max = 500) @Nullable String wpCliUrl,
 
         @Text(max = 64, pattern = "^[0-9a-f]{64}$") @Nullable
-        String wpCliSha256)
+        String wpCliSha256,
+
+        @Size(max = 500) @Nullable List<@Text(max = 50) String> trustedProxies)
         implements RequestReader.Rules {
     private static final Pattern EMAIL = Pattern.compile("[^@\\s-][^@\\s]*@[^@\\s]+\\.[^@\\s]+");
+    private static final Pattern NETWORK = Pattern.compile("([0-9a-fA-F.:]+)(?:/([1-9]\\d{0,2}))?");
     private static final int MAX_PEM_LENGTH = 16_384;
 
     static SettingsRequest of(SiteSettings settings, Credentials credentials) {
@@ -93,6 +100,10 @@ record SettingsRequest(
                         "/smtp_host",
                         "is required by the other SMTP settings")
                 .that(wpCliSha256 == null || wpCliUrl != null, "/wp_cli_url", "is required by wp_cli_sha256");
+        checks.that(
+                trustedProxies == null || trustedProxies.stream().allMatch(proxy -> proxy != null && isNetwork(proxy)),
+                "/trusted_proxies",
+                "must be IP addresses or networks such as 203.0.113.0/24, and not all addresses");
         checkUrl(checks, "/acme_directory", acmeDirectory);
         checkUrl(checks, "/wordpress_downloads_url", wordpressDownloadsUrl);
         checkUrl(checks, "/wordpress_api_url", wordpressApiUrl);
@@ -101,6 +112,24 @@ record SettingsRequest(
 
     private static boolean isDomain(String name) {
         return !Hostname.isIpLiteral(name) && Hostname.normalize(name).isPresent();
+    }
+
+    private static boolean isNetwork(String text) {
+        Matcher parts = NETWORK.matcher(text);
+        if (!parts.matches()) {
+            return false;
+        }
+        try {
+            InetAddress address = InetAddress.ofLiteral(parts.group(1));
+            // Java also reads short forms such as 10.1, which hosts do not.
+            boolean complete =
+                    address instanceof Inet6Address || address.getHostAddress().equals(parts.group(1));
+            return complete
+                    && (parts.group(2) == null
+                            || Integer.parseInt(parts.group(2)) <= Byte.SIZE * address.getAddress().length);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private static boolean isCertificates(String pem) {

@@ -2,6 +2,7 @@ package dev.vt.control.sites.settings;
 
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Range;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of an org's sites, without credentials. A null component is not set. */
@@ -32,9 +33,12 @@ public record SiteSettings(
 
         @Doc("A mirror of api.wordpress.org.") @Nullable String wordpressApiUrl,
         @Nullable String wpCliUrl,
-        @Nullable String wpCliSha256) {
+        @Nullable String wpCliSha256,
+
+        @Doc("The addresses or networks of CDNs and load balancers whose X-Forwarded-For header is trusted.") @Nullable
+        List<String> trustedProxies) {
     static final SiteSettings NONE =
-            new SiteSettings(null, null, null, null, null, null, null, null, null, null, null, null, null);
+            new SiteSettings(null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
     /** Returns the URL of a preview hostname. It is HTTPS if DNS-01 can obtain a wildcard certificate that covers it. */
     public String previewUrl(String hostname) {

@@ -152,6 +152,7 @@ public final class ToolsFeature implements Feature {
                                 Kind.STREAM,
                                 WpCli.Command.class,
                                 WpCli.Frame.class))
+                        .withMaxBody(WpCli.MAX_BODY_BYTES)
                         .withoutKey()
                         .audited(),
                 Endpoint.get("site_envs.logs", env + "/logs", READ, this::logs)

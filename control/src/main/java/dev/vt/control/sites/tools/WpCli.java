@@ -2,6 +2,7 @@ package dev.vt.control.sites.tools;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.http.StreamSink;
@@ -18,6 +19,7 @@ import dev.vt.control.sites.remote.HostShell;
 import dev.vt.control.sites.remote.JsonLines;
 import dev.vt.kernel.Json;
 import java.io.UncheckedIOException;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,29 @@ import org.jspecify.annotations.Nullable;
 final class WpCli {
     record Command(
             @Doc("The arguments after wp. No shell interprets them.") @Size(max = 200)
-            List<String> args) {}
+            List<String> args,
+
+            @Doc("Standard input as Base64, at most 4 MiB before encoding.") @Nullable
+            String stdin)
+            implements RequestReader.Rules {
+        @Override
+        public void check(Checks checks) {
+            checks.that(stdin == null || isInput(stdin), "/stdin", "must be padded Base64 of at most 4 MiB");
+        }
+
+        private static boolean isInput(String base64) {
+            try {
+                return base64.length() % 4 == 0 && Base64.getDecoder().decode(base64).length <= MAX_INPUT_BYTES;
+            } catch (IllegalArgumentException e) {
+                return false;
+            }
+        }
+
+        @Override
+        public String toString() {
+            return summary(args);
+        }
+    }
 
     @Ref("WpCliFrame")
     record Frame(
@@ -36,6 +60,9 @@ final class WpCli {
             @Doc("Set in the last frame, unless an object of type error ends the stream.") @Nullable
             Integer exitCode) {}
 
+    static final int MAX_BODY_BYTES = 6 << 20;
+
+    private static final int MAX_INPUT_BYTES = 4 << 20;
     private static final int MAX_COMMANDS_PER_ORG = 16;
 
     private final StreamSlots slots = new StreamSlots("running WP-CLI commands", () -> MAX_COMMANDS_PER_ORG);
@@ -71,7 +98,7 @@ final class WpCli {
         Relay relay = new Relay(sink);
         try (JsonLines lines = new JsonLines(line -> JsonLines.parse(line)
                 .ifPresent(frame -> relay.send("frame", frame.retain("stdout", "stderr", "exit_code"))))) {
-            shell.send(env, "wp", command, lines, relay::ended);
+            shell.send(env, command.stdin() == null ? "wp" : "wp_with_input", command, lines, relay::ended);
         } catch (HostException e) {
             relay.send("error", Json.object().set("error", RecordJson.write(withFix(e.failure(), env))));
         }

@@ -7,6 +7,7 @@ import dev.vt.control.sites.domain.DomainStatus.Tls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DomainPlannerTest {
@@ -18,7 +19,7 @@ class DomainPlannerTest {
     private static DomainStatus expiringIn(int days) {
         return DomainPlanner.status(
                 NEW,
-                new HostReport(null, List.of(), new Certificate("CA", NOW.plus(Duration.ofDays(days)))),
+                new HostReport(null, List.of(), new Certificate("CA", NOW.plus(Duration.ofDays(days)), null)),
                 null,
                 NOW);
     }
@@ -43,6 +44,20 @@ class DomainPlannerTest {
                 .isEqualTo("the certificate expires at 2030-01-14T00:00:00Z and has not been renewed");
         assertThat(DomainPlanner.needsCertificate(expiringIn(13), NOW)).isTrue();
         assertThat(expiringIn(-1).tls()).isEqualTo(Tls.FAILED);
+    }
+
+    @Test
+    void theWarningScalesWithTheLifetimeOfTheCertificate() {
+        Map.of(6, 24, 45, 180, 90, 336, 365, 336).forEach((lifetimeDays, warningHours) -> {
+            Instant expiry = NOW.plus(Duration.ofDays(lifetimeDays));
+            Instant threshold = expiry.minus(Duration.ofHours(warningHours));
+            HostReport report = new HostReport(null, List.of(), new Certificate("CA", expiry, NOW));
+            assertThat(DomainPlanner.status(NEW, report, null, threshold).problem())
+                    .isNull();
+            assertThat(DomainPlanner.status(NEW, report, null, threshold.plusSeconds(1))
+                            .problem())
+                    .contains("has not been renewed");
+        });
     }
 
     @Test
