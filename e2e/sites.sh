@@ -28,6 +28,7 @@ all_steps() {
     update promote deploy break_production faults interrupted_pause guilty_plugin \
     launch promote_settings late_rollback no_lost_order \
     backup_and_restore import bad_imports \
+    agency_import private_content inert_copy recovery trusted_proxy \
     cancel_and_reset server_crash unreachable_host \
     delete
 }

@@ -36,6 +36,9 @@ step_wp_cli() {
   expect_text "$work/out" '^daily as wp_[0-9a-f]+ \$\(date\) \{\{ 7 \* 7 \}\}$'
   show 3 sites wp daily -- exit 3
   expect_text "$work/err" '^exiting$'
+  expect_equal "$(operator sites wp daily -- db query <<<'SELECT 6 * 7')" 42 "the query from standard input"
+  expect_equal "$({ operator sites wp daily -- eval 'echo fgets(STDIN), "-";' && cat; } <<<unread)" -unread "input that was not asked for"
+  expect_equal "$(operator sites wp daily --stdin -- eval 'echo fgets(STDIN);' <<<passed)" passed "the input with --stdin"
   expect_within 120 prints 'senv_[0-9a-z]+ wp exit' operator audit query --action site_envs.wp --json
 }
 
