@@ -17,7 +17,7 @@ step_agency_import() {
   printf '%s\n' 'AuthUserFile /home/acme/.htpasswds/board' 'Require valid-user' >"$root/wp-content/uploads/board/.htaccess"
   echo "ann:$(openssl passwd -apr1 -stdin <<<right)" >"$account/.htpasswds/board"
   ln -sfn /etc/apache2/logs "$account/access-logs"
-  echo "<?php define('LOGGED_IN_KEY', 'it\\'s \$alt'); define('GALLERY_LICENSE', 'abc-123'); define('WP_CACHE', true);" >"$root/wp-config.php"
+  printf '%s\n' "<?php define('LOGGED_IN_KEY', 'it\\'s \$alt'); define('GALLERY_LICENSE', 'abc-123'); define('WP_CACHE', true);" >"$root/wp-config.php"
 
   operator sites get agency >/dev/null 2>&1 || show 0 sites create agency --wait
   operator sites db export agency --file - >"$account/site.sql"
