@@ -176,7 +176,10 @@ class DomainsAndToolsTest {
         String largest = Base64.getEncoder().encodeToString(new byte[4 << 20]);
         assertThat(client.post(env + "/wp", command.put("stdin", largest)).status())
                 .isEqualTo(200);
-        assertThat(hosts.requests("send wp_with_input").getLast().at("/params/stdin").asText())
+        assertThat(hosts.requests("send wp_with_input")
+                        .getLast()
+                        .at("/params/stdin")
+                        .asText())
                 .hasSameSizeAs(largest);
         for (String invalid : List.of("AAAA" + largest, "SELECT 1", "YQ")) {
             assertThat(client.post(env + "/wp", command.put("stdin", invalid)).code())
