@@ -5,7 +5,7 @@ import hashlib
 import pwd
 from pathlib import Path
 
-from vtsite import certificates, credentials, database, files, object_cache, page_cache, process, render, services
+from vtsite import certificates, credentials, custom_config, database, files, mail, object_cache, outbound, page_cache, process, render, services
 from vtsite.layout import NGINX_USER, SITE_USERS_GROUP, STATE, Layout, checked_name
 from vtsite.model import Env
 from vtsite.render import Spec
@@ -30,6 +30,8 @@ def configure(env: Env, table_prefix: str | None = None, charset: str | None = N
     if env.object_cache:
         object_cache.enable(env)
     changes = [
+        outbound.configure(env),
+        mail.block(layout.user, not env.mail),
         files.write(layout.shared / "my.cnf", f"[client]\nuser={layout.user}\npassword={secrets.database_password}\n", 0o640, group=layout.user),
         files.write(layout.wp_config, render.wp_config(spec, secrets), 0o640, group=layout.user),
         files.write(layout.authorized_keys, "".join(f"{key}\n" for key in env.ssh_keys), 0o644),
@@ -65,16 +67,18 @@ def remove(env: Env) -> None:
     services.nginx().install(layout.user, None)
     _configure_cron(env, False)
     services.fpm().install(layout.user, None)
-    for path in (layout.authorized_keys, layout.htpasswd, layout.fpm_socket, layout.fpm_status_socket):
+    for path in (layout.authorized_keys, layout.htpasswd, layout.fpm_socket, layout.fpm_status_socket, layout.htaccess_socket):
         path.unlink(missing_ok=True)
     if _user_exists(layout.user):
         # Signal -1 reaches every process of the sending user: SSH sessions and whatever the site has started.
         process.run(["sh", "-c", "kill -KILL -1"], layout.user, check=False)
+    outbound.remove(env)
+    mail.block(layout.user, False)
     object_cache.disable(env)
     database.remove(env)
     for hostname in render.hostnames(env):
         certificates.delete(hostname.name)
-    for directory in (layout.root, layout.page_cache):
+    for directory in (layout.root, layout.page_cache, layout.htaccess_cache):
         files.remove_tree(directory)
     if _user_exists(layout.user):
         with files.lock("users"):
@@ -102,21 +106,22 @@ def _create_directories(layout: Layout) -> None:
     process.run(["setfacl", "--modify", f"user:{NGINX_USER}:rx", layout.root])
     files.directory(layout.releases, 0o755)
     files.directory(layout.shared, 0o755)
-    files.directory(layout.uploads, 0o755, layout.user)
+    # A transaction may have moved these away, and could not move them back if they were created again.
+    if not layout.pause_flag.exists():
+        files.directory(layout.uploads, 0o755, layout.user)
+        if not layout.custom_config.exists():
+            files.write(layout.custom_config, custom_config.EMPTY, 0o640, layout.user)
     files.directory(layout.logs, 0o750, group=layout.user)
     files.directory(layout.tmp, 0o700, layout.user)
     files.directory(layout.page_cache, 0o700, NGINX_USER)
+    files.directory(layout.htaccess_cache, 0o700, NGINX_USER)
     if not layout.home.exists():
         files.directory(layout.home, 0o700, layout.user)
         process.run(["ln", "-s", layout.current, layout.shared, layout.logs, layout.home], layout.user)
         process.run(["ln", "-s", layout.shared / "my.cnf", layout.home / ".my.cnf"], layout.user)
-    for path, content, owner in (
-        (layout.custom_config, "<?php\n\n// Constants for this environment, such as WP_DEBUG or license keys.\n", layout.user),
-        (layout.php_log, "", layout.user),
-        (layout.slow_log, "", "root"),
-    ):
-        if not path.exists():
-            files.write(path, content, 0o640, owner, layout.user)
+    for log, owner in ((layout.php_log, layout.user), (layout.slow_log, "root")):
+        if not log.exists():
+            files.write(log, "", 0o640, owner, layout.user)
 
 
 def _htpasswd(password: str) -> str:

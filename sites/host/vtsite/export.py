@@ -1,9 +1,9 @@
 """Streams an environment as a plain tar archive that import accepts.
 
-    wp-config.php           the table prefix, character set and URL; no secret
+    wp-config.php           the table prefix, character set and URL, and the salts unless the scope is files
     database.sql            unless the scope is files
     wp-config-custom.php    unless the scope is db
-    wordpress/              unless the scope is db: the current release, with the uploads in wp-content/uploads
+    wordpress/              unless the scope is db: the current release, with the uploads and the persistent directories in their places
 """
 
 import enum
@@ -14,7 +14,7 @@ import tempfile
 from dataclasses import dataclass
 from typing import IO, BinaryIO
 
-from vtsite import database, disk_space, environment, process, releases
+from vtsite import credentials, database, disk_space, environment, persistent, php_source, process, releases
 from vtsite.layout import STATE, Layout
 from vtsite.model import Env
 from vtsite.render import Spec
@@ -40,7 +40,7 @@ class Export:
 def export(ctx: Context, out: BinaryIO) -> None:
     env, scope = ctx.env, ctx.params(Export).scope
     release_id = releases.require_current(env)
-    _write_config(env, out)
+    _write_config(env, {} if scope is Scope.FILES else credentials.salts_of_database(env), out)
     # The database comes first, so that every upload it refers to is in the archive.
     if scope is not Scope.FILES:
         _write_dump(env, out)
@@ -65,9 +65,11 @@ def _dump(env: Env) -> IO[bytes]:
     return file
 
 
-def _write_config(env: Env, out: BinaryIO) -> None:
+def _write_config(env: Env, salts: dict[str, str], out: BinaryIO) -> None:
     spec = environment.saved(env.id) or Spec(env)
-    text = f"<?php\n\n$table_prefix = '{spec.table_prefix}';\ndefine('DB_CHARSET', '{spec.charset}');\ndefine('WP_HOME', '{env.url}');\n".encode()
+    constants = {"DB_CHARSET": spec.charset, "WP_HOME": env.url} | salts
+    definitions = "".join(f"define('{name}', {php_source.literal(value)});\n" for name, value in constants.items())
+    text = f"<?php\n\n$table_prefix = '{spec.table_prefix}';\n{definitions}".encode()
     out.write(_header(CONFIG, len(text)) + text + _padding(len(text)))
 
 
@@ -92,12 +94,16 @@ def _padding(size: int) -> bytes:
 def _write_files(env: Env, release_id: str, out: BinaryIO) -> None:
     """Appends the files and the end of the archive. The order is fixed, so that restic finds unchanged parts again."""
     layout = Layout(env)
+    release, stored = layout.release(release_id), persistent.stored(env)
     argv = [
         *("tar", "--create", "--format=gnu", "--sort=name", "--owner=0", "--group=0", "--numeric-owner", "--hard-dereference"),
         *("--warning=no-file-changed", "--warning=no-file-removed", "--anchored", "--exclude=./wp-config.php", "--exclude=./wp-content/uploads"),
         # The flag S leaves the targets of symbolic links unchanged.
         *(rf"--transform=s,^\.,{WEB_ROOT},S", f"--transform=s,^uploads,{WEB_ROOT}/wp-content/uploads,S"),
-        *("--directory", str(layout.release(release_id)), ".", "--directory", str(layout.shared), layout.custom_config.name, layout.uploads.name),
+        *(f"--exclude=./{path}" for path in stored if (release / path).is_symlink()),
+        *(rf"--transform=s,^persistent/{name.replace('.', '[.]')}\(/\|$\),{WEB_ROOT}/{path}\1,S" for path, name in stored.items()),
+        *("--directory", str(release), ".", "--directory", str(layout.shared), layout.custom_config.name, layout.uploads.name),
+        *(f"persistent/{name}" for name in stored.values()),
     ]
     out.flush()
     completed = process.run(argv, layout.user, timeout=releases.COPY_TIMEOUT_SECONDS, stdout=out, check=False)

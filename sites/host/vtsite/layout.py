@@ -9,6 +9,7 @@
         wp-config-custom.php   user; for the user's own constants
         my.cnf                 root; readable by the user; credentials for the MariaDB clients
         uploads/               user
+        persistent/            user; other directories that the releases share
       logs/                    root; readable by the user, who can also write php.log
       home/, tmp/              user
 
@@ -58,6 +59,7 @@ class Layout:
         self.current = self.root / "current"
         self.shared = self.root / "shared"
         self.uploads = self.shared / "uploads"
+        self.persistent = self.shared / "persistent"
         self.wp_config = self.shared / "wp-config.php"
         self.custom_config = self.shared / "wp-config-custom.php"
         self.home = self.root / "home"
@@ -75,6 +77,8 @@ class Layout:
         self.fpm_socket = Path(f"/run/php/{self.user}.sock")
         # Answers FastCGI requests for /status even when every worker is busy.
         self.fpm_status_socket = Path(f"/run/php/{self.user}-status.sock")
+        self.htaccess_socket = Path(f"/run/php/{self.user}-htaccess.sock")
+        self.htaccess_cache = PAGE_CACHES / f"{self.user}-htaccess"
         self.cron_service = f"vt-cron-{self.user}.service"
         self.cron_timer = f"vt-cron-{self.user}.timer"
         self.authorized_keys = CONFIG / "ssh" / self.user

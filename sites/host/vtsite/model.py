@@ -64,6 +64,12 @@ class Env:
     outbound_http: bool = True
     ssh_keys: tuple[str, ...] = ()
     health_paths: tuple[str, ...] = ()
+    persistent_dirs: tuple[str, ...] = ()
+
+    @property
+    def blocks_scheduled_jobs(self) -> bool:
+        """Production without vt's cron may have an external service that requests /wp-cron.php."""
+        return self.kind is not Kind.PRODUCTION and not self.cron
 
     @property
     def label(self) -> str:
@@ -97,6 +103,7 @@ class Settings:
     preview_domain: str | None = None
     smtp: Smtp | None = None
     dns01: Dns01 | None = None
+    trusted_proxies: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
