@@ -81,6 +81,7 @@ machine_boot() {
 # as_root_on N COMMAND...
 as_root_on() {
   local init
+  [ -f "$home/machine-$1/pid" ] || return 1
   init=$(pgrep -P "$(cat "$home/machine-$1/pid")" -x systemd) || return 1
   (
     # nsenter joins the cgroup namespace, but not its cgroups.

@@ -18,7 +18,7 @@ let
       listOf = type: value: isList value && all type value;
     };
   };
-  programs = [ "ansible" "bash" "bubblewrap" "e2fsprogs" "iproute2" "nftables" "openssh" "procps" "qemu" "restic"
+  programs = [ "ansible" "bash" "bubblewrap" "crun" "e2fsprogs" "iproute2" "nftables" "openssh" "procps" "qemu" "restic"
     "squashfs-tools-ng" "tayga" "util-linux" "wireguard-tools" ];
   pkgs = builtins.listToAttrs (map (name: { inherit name; value = name; }) programs) // {
     formats.toml = _: { generate = _: settings: settings; };
