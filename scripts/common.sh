@@ -173,13 +173,14 @@ prints() {
 
 # await SECONDS COMMAND...: until the command succeeds.
 # The pause grows from 0.2 s to 3 s, because a client that is started in a loop takes a core from the work that it waits for.
+# To catch a state that passes quickly, set max_pause_tenths=2 for the call.
 await() {
   local limit=$((SECONDS + $1)) await_began=$SECONDS tenths
   shift
   until "$@"; do
     [ $SECONDS -lt $limit ] || return 1
     tenths=$((2 + 2 * (SECONDS - await_began)))
-    [ $tenths -le 30 ] || tenths=30
+    [ $tenths -le "${max_pause_tenths:-30}" ] || tenths=${max_pause_tenths:-30}
     [ $((SECONDS + tenths / 10)) -lt $limit ] || tenths=2
     sleep $((tenths / 10)).$((tenths % 10))
   done

@@ -38,7 +38,7 @@ step_drain_and_leader_killed() {
   boot=$(in_vm db-1 'cat /proc/sys/kernel/random/boot_id')
   mark
   show 0 nodes drain "node-$drained" --no-wait --yes
-  expect_within 120 prints migrate vm_field db-1 .operation.kind
+  max_pause_tenths=2 expect_within 120 prints migrate vm_field db-1 .operation.kind
   power_off "$leader"
   say "   killed the leader, on host $leader, while db-1 was migrating"
   show 0 nodes drain "node-$drained" --wait --wait-timeout 5m --yes
