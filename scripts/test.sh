@@ -21,10 +21,10 @@ EOF
 # stages_in SET_PATTERN
 stages_in() { awk -F ' *[|] *' -v sets="^($1)\$" '!/^#/ && $2 ~ sets { print $1 }' scripts/stages.txt; }
 
-# plan_further MINUTES [BASE]: the same commit always gets the same plan.
+# plan_further MINUTES [BASE]: the same commit always gets the same plan, also after a rebase or a merge.
 plan_further() {
   local committed base
-  committed=$(git log -1 --format=%ct)
+  committed=$(git log -1 --no-merges --format=%at)
   base=${2:-$(git rev-list -1 --before=$((committed - 86400)) HEAD)}
   git diff --name-only "${base:-HEAD}" | /usr/bin/python3 -B scripts/stages.py plan "$1" $((committed / 3600))
 }
