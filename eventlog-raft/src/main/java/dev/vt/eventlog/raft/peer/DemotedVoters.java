@@ -50,7 +50,9 @@ final class DemotedVoters {
 
     /** A membership applies as soon as it is appended, so this cannot wait for the state machine. */
     private synchronized CompletableFuture<?> pauseElectionsWhileObserver(RaftGroupId group) throws IOException {
-        boolean observer = isObserver(group, server.getId());
+        // A server that started as an observer has the listener role, in which it starts no election.
+        boolean listener = server.getDivision(group).getInfo().isListener();
+        boolean observer = !listener && isObserver(group, server.getId());
         if (observer != paused || lastChange.isCompletedExceptionally()) {
             paused = observer;
             LeaderElectionManagementRequest request = observer
