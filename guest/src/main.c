@@ -285,9 +285,7 @@ static void set_kernel_parameters(void) {
     static const char *const parameters[][2] = {{"/proc/sys/net/ipv4/ip_unprivileged_port_start", "0"},
                                                 {"/proc/sys/net/ipv4/ping_group_range", "0 2147483647"},
                                                 {"/proc/sys/vm/max_map_count", "1048576"},
-                                                {"/proc/sys/fs/file-max", "1048576"},
-                                                // Otherwise Debian 13's kernel runs the OOM killer in a young guest that still has free memory.
-                                                {"/sys/kernel/mm/lru_gen/min_ttl_ms", "0"}};
+                                                {"/proc/sys/fs/file-max", "1048576"}};
     for (size_t i = 0; i < sizeof parameters / sizeof *parameters; i++) {
         file_write_existing(parameters[i][0], parameters[i][1]);
     }

@@ -10,6 +10,7 @@
 #include <sys/mount.h>
 #include <sys/random.h>
 #include <sys/stat.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #include "buf.h"
@@ -62,7 +63,10 @@ bool mounts_early(char *why, size_t why_size) {
     // Out of memory means a kill, not a guest that reads its programs from disk again and again: what was used in the last
     // second is not evicted, and if that does not fit the kernel kills. Kernels without this only take longer.
     if (file_write_existing("/sys/kernel/mm/lru_gen/enabled", "y")) {
-        file_write_existing("/sys/kernel/mm/lru_gen/min_ttl_ms", "1000");
+        // Only on Debian 12's kernel: that of Debian 13 would run the OOM killer in a young guest that still has free memory.
+        struct utsname kernel;
+        bool protect = uname(&kernel) == 0 && strncmp(kernel.release, "6.1.", 4) == 0;
+        file_write_existing("/sys/kernel/mm/lru_gen/min_ttl_ms", protect ? "1000" : "0");
     }
     unlink("/dev/ptmx");
     const char *const links[][2] = {{"pts/ptmx", "/dev/ptmx"},
