@@ -23,7 +23,7 @@ export PGPASSWORD=$password PGCONNECT_TIMEOUT=10
 edge=fd99::2
 sql() { on 1 psql -h "$edge" -U postgres -d postgres -X -q -At -v ON_ERROR_STOP=1 -c "$1"; }
 
-all_steps() { printf '%s\n' up push serve database agent_killed backup restore move disk adopt; }
+all_steps() { printf '%s\n' up serve database agent_killed backup restore move disk adopt; }
 
 step_up() {
   cluster_up
@@ -32,11 +32,11 @@ step_up() {
   operator projects create images --org dev >/dev/null
 }
 
-step_push() {
-  samples/images/build.sh nginx redis java postgres >&2
+push() { # NAME...
+  samples/images/build.sh "$@" >&2
   local name token
   token=$(operator auth tokens create skopeo --format ids)
-  for name in nginx redis java postgres; do
+  for name in "$@"; do
     skopeo_push "$token" "oci:guest/build/samples/images:$name" "dev/$name:1"
   done
 }
@@ -52,6 +52,7 @@ app() { # NAME
 
 step_serve() {
   local name
+  push nginx redis java
   for name in nginx redis java; do
     app "$name"
     operator secrets confirm --none "${project[@]}" --app "$name" --env prod >/dev/null
@@ -66,6 +67,7 @@ step_serve() {
 redis_answers() { prints '^.PONG' on 1 timeout 5 bash -c 'exec 3<>/dev/tcp/fd99::2/6379; printf "PING\r\n" >&3; head -n 1 <&3'; }
 
 step_database() {
+  push postgres
   app postgres
   printf %s "$password" >"$home/password"
   operator secrets set "POSTGRES_PASSWORD=@$home/password" "${db[@]}" >/dev/null

@@ -11,15 +11,21 @@ Usage: ./dev test                  the default stages
        ./dev test further MINUTES [BASE]
                                    the further stages that fit: one by rotation, then those that changes since the commit BASE affect
                                    (default: the commits of the last day)
-       ./dev test STAGE [STEP...]  one stage; failover, failover_short, rented, sites and sites_short take the names of steps
+       ./dev test STAGE [STEP...]  one stage; failover_short, rented, sites and sites_short take the names of steps
+       ./dev test GROUP            the further stages named GROUP_*, such as cluster, install or upgrade
        ./dev test rewrite FILE     the URL rewriter of sites on a file of cases (see sites/tests/rewrite_cases.py)
 
 EOF
-  awk -F ' *[|] *' '!/^#/ { gsub("`", ""); printf "  %-15s %-8s %2d min  %s\n", $1, $2, $3, $6 }' scripts/stages.txt
+  awk -F ' *[|] *' '!/^#/ { gsub("`", ""); printf "  %-19s %-8s %2d min  %s\n", $1, $2, $3, $6 }' scripts/stages.txt
 }
 
 # stages_in SET_PATTERN
 stages_in() { awk -F ' *[|] *' -v sets="^($1)\$" '!/^#/ && $2 ~ sets { print $1 }' scripts/stages.txt; }
+
+# stages_of GROUP
+stages_of() { stages_in further | awk -v prefix="$1_" 'index($0, prefix) == 1'; }
+
+minutes_of() { awk -F ' *[|] *' -v name="$1" '$1 == name { print $3 }' scripts/stages.txt; }
 
 # plan_further MINUTES [BASE]: the same commit always gets the same plan, also after a rebase or a merge.
 plan_further() {
@@ -30,6 +36,7 @@ plan_further() {
 }
 
 selection=${1:-all}
+group=
 case " $* " in *" --help "* | *" -h "*) usage; exit ;; esac
 case "$selection" in
   rewrite)
@@ -41,7 +48,13 @@ case "$selection" in
     ;;
   all | release) [ $# -le 1 ] || die "./dev test $selection takes no arguments" ;;
   further) [[ ${2:-} =~ ^[0-9]+$ ]] || die "usage: ./dev test further MINUTES [BASE]" ;;
-  *) grep -qxF -- "$selection" <<< "$(stages_in '.*')" || die "'$selection' is not a test stage; to list them: ./dev test --help" ;;
+  *)
+    if ! grep -qxF -- "$selection" <<< "$(stages_in '.*')"; then
+      group=$(stages_of "$selection")
+      [ -n "$group" ] || die "'$selection' is not a test stage; to list them: ./dev test --help"
+      [ $# = 1 ] || die "the group $selection takes no arguments; to run single steps, call the journey in e2e"
+    fi
+    ;;
 esac
 if [ "$(id -u)" != 0 ] && [ "$selection" != fast ] && [ "$selection" != lint ]; then
   say "some tests create VMs and network devices: continuing with sudo"
@@ -112,10 +125,15 @@ stage_failover_short() {
   e2e/failover-short.sh "$@"
 }
 
-stage_failover() {
+stage_failover_nodes() {
+  build_all
+  e2e/failover.sh up workloads node_killed node_returns node_cut_off drain_and_leader_killed false_alarms summary
+}
+
+stage_failover_restore() {
   need_packages sitehost images
   build_all
-  e2e/failover.sh "$@"
+  e2e/failover.sh up site workloads disks servers_destroyed restored_data backups summary
 }
 
 stage_stock() {
@@ -136,10 +154,22 @@ stage_sites_short() {
   e2e/sites-short.sh "$@"
 }
 
-stage_install() {
+# Once for all stages of a run.
+build_package() {
+  [ -n "${packaged:-}" ] || scripts/package.sh
+  packaged=yes
+}
+
+stage_install_upgrade() {
   need_packages install
-  scripts/package.sh
-  e2e/install.sh
+  build_package
+  e2e/install.sh machines first second laptop app upgrade reboot edge remove archive
+}
+
+stage_install_servers() {
+  need_packages install
+  build_package
+  e2e/install.sh nixos machines ports first second laptop console_cli repeat certificate servers password
 }
 
 stage_rented() {
@@ -147,42 +177,77 @@ stage_rented() {
   command -v npm >/dev/null || need_packages console
   use_seaweedfs
   # Named steps continue on the machines of an earlier run, which have the package.
-  [ $# -gt 0 ] || scripts/package.sh
+  [ $# -gt 0 ] || build_package
   e2e/rented.sh "$@"
 }
 
-stage_upgrade() {
+# VT_RELEASED_DIR would name one checkout for both releases.
+stage_upgrade_b118_direct() {
   build_all
-  # It would name one checkout for both releases.
-  unset VT_RELEASED_DIR
-  e2e/upgrade.sh b118f669 direct
-  e2e/upgrade.sh b118f669 raft
-  e2e/upgrade.sh cbc874ef direct
-  e2e/upgrade.sh cbc874ef raft
+  VT_RELEASED_DIR='' e2e/upgrade.sh b118f669 direct
 }
 
-stage_network() {
+stage_upgrade_b118_raft() {
+  build_all
+  VT_RELEASED_DIR='' e2e/upgrade.sh b118f669 raft
+}
+
+stage_upgrade_cbc8_direct() {
+  build_all
+  VT_RELEASED_DIR='' e2e/upgrade.sh cbc874ef direct
+}
+
+stage_upgrade_cbc8_raft() {
+  build_all
+  VT_RELEASED_DIR='' e2e/upgrade.sh cbc874ef raft
+}
+
+stage_network_overlay() {
   build_all
   e2e/network.sh
+}
+
+stage_network_vms() {
+  build_all
   e2e/address-change.sh
   e2e/vms.sh
 }
 
-stage_images() {
-  need_packages images test
+stage_images_services() {
+  need_packages images
   build_all
   e2e/registries.sh
-  e2e/images.sh
+  e2e/images.sh up serve
 }
 
-stage_cluster() {
+stage_images_database() {
+  need_packages images
+  build_all
+  e2e/images.sh up database agent_killed backup restore move adopt
+}
+
+stage_images_disk() {
+  need_packages images
+  build_all
+  e2e/images.sh up disk
+}
+
+stage_cluster_members() {
   build_all
   e2e/three-servers.sh
   e2e/voters.sh
+}
+
+stage_cluster_faults() {
+  build_all
   e2e/full-disk.sh
+  stage_faults
+}
+
+stage_cluster_api() {
+  build_all
   e2e/grpc.sh
   e2e/authority.sh
-  stage_faults "$@"
 }
 
 stage_recovery() {
@@ -254,8 +319,18 @@ case "$selection" in
   further)
     planned=$(plan_further "${@:2}")
     say "further stages: ${planned//$'\n'/ }"
-    for stage in $planned; do run_stage "$stage"; done
+    deadline=$((SECONDS + $2 * 60))
+    for stage in $planned; do
+      # The half minute keeps the first stage from being skipped when it needs all of the time.
+      if [ $((SECONDS + $(minutes_of "$stage") * 60)) -le $((deadline + 30)) ]; then
+        run_stage "$stage"
+      else
+        say "== $stage skipped: earlier stages took longer than planned"
+      fi
+    done
     ;;
-  *) run_stage "$@" ;;
+  *)
+    for stage in ${group:-$selection}; do run_stage "$stage" "${@:2}"; done
+    ;;
 esac
 [ ${#times[@]} -le 1 ] || printf '%s\n' "all stages passed:" "${times[@]}" >&2

@@ -10,6 +10,9 @@ RUNNER = (ROOT / "scripts/test.sh").read_text()
 JAVA_TESTS = {path.relative_to(ROOT): path.read_text() for path in ROOT.glob("*/src/test/java/**/*.java")}
 FUNCTIONS = dict(re.findall(r"(?ms)^stage_(\w+)\(\) \{( [^\n]*|\n.*?^)\}$", RUNNER))
 
+# What CI has left after the default stages.
+MAX_FURTHER_MINUTES = 20
+
 
 def further(name, minutes):
     return Stage(name, StageSet.FURTHER, minutes, "", (f"{name}/",), "")
@@ -42,6 +45,22 @@ def test_stage_limited_to_modules_includes_every_module_with_its_tag():
 def test_every_journey_belongs_to_a_stage():
     journeys = {f"e2e/{path.name}" for path in ROOT.glob("e2e/*.sh") if os.access(path, os.X_OK)}
     assert journeys == set(re.findall(r"e2e/[\w-]+\.sh", "".join(FUNCTIONS.values())))
+
+
+def test_stages_that_share_a_journey_run_all_of_its_steps():
+    calls = re.findall(r"(e2e/[\w-]+\.sh)([^;\n]*)", "".join(FUNCTIONS.values()))
+    whole = {journey for journey, arguments in calls if arguments.strip() in ("", '"$@"')}
+    # Its arguments are a release and a mode.
+    split = {journey for journey, _ in calls} - whole - {"e2e/upgrade.sh"}
+    assert split
+    for journey in split:
+        listed = re.search(r"all_steps(?:=\(|\(\) \{\s+printf '%s\\n')([\w\s\\]+)", (ROOT / journey).read_text())[1]
+        run = {step for called, arguments in calls if called == journey for step in arguments.split()}
+        assert run == set(re.findall(r"\w+", listed)), journey
+
+
+def test_ci_has_time_for_every_further_stage_but_the_known_ones():
+    assert {stage.name for stage in TABLE if stage.minutes > MAX_FURTHER_MINUTES} == {"rented", "sites"}
 
 
 @pytest.mark.parametrize("stage", [stage for stage in TABLE if stage.set is StageSet.FURTHER], ids=lambda stage: stage.name)
