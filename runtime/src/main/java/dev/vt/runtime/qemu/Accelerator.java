@@ -28,9 +28,16 @@ enum Accelerator {
         return option;
     }
 
-    /** Returns the argument of {@code -cpu} that hides these features. */
+    /**
+     * Returns the argument of {@code -cpu} that hides these features.
+     *
+     * <p>Without {@code svm}, the emulated CPU of QEMU 7.2 also loses the CPUID leaf with the address sizes. Linux then
+     * uses five-level paging but assumes 48-bit addresses, and reports every path in {@code /proc} as {@code xxx}.
+     * {@code min-xlevel} keeps the leaves that the CPU has with {@code svm}.
+     */
     String cpu(List<String> hidden) {
-        return cpu() + hidden.stream().map(feature -> "," + feature + "=off").collect(Collectors.joining());
+        String model = this == TCG ? cpu() + ",min-xlevel=0x8000000a" : cpu();
+        return model + hidden.stream().map(feature -> "," + feature + "=off").collect(Collectors.joining());
     }
 
     /** The CPU model that has every feature of the host. */

@@ -67,6 +67,12 @@ class QemuCommandTest {
                 .containsSequence("-cpu", "host,svm=off,vmx=off");
     }
 
+    @Test
+    void anEmulatedCpuWithoutSvmStillReportsItsAddressSizes() {
+        assertThat(QemuCommand.boot("qemu", SPEC, BUNDLE, Accelerator.TCG, OptionalLong.empty()))
+                .containsSequence("-cpu", "max,min-xlevel=0x8000000a,svm=off,vmx=off");
+    }
+
     /** An untrusted image may name any host file as its backing file. */
     @Test
     void aQcow2ImageIsNeverOnTopOfAnotherFile() {
