@@ -30,9 +30,15 @@ final class Host {
     static final String VT = System.getProperty("vt.launcher", "vt");
 
     private final PrintStream progress;
+    private final Duration commandLimit;
 
     Host(PrintStream progress) {
+        this(progress, COMMAND_LIMIT);
+    }
+
+    Host(PrintStream progress, Duration commandLimit) {
         this.progress = progress;
+        this.commandLimit = commandLimit;
     }
 
     /** @param output standard output and standard error */
@@ -104,10 +110,13 @@ final class Host {
             try (OutputStream in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
             }
-            if (!process.waitFor(COMMAND_LIMIT)) {
+            if (!process.waitFor(commandLimit)) {
+                // The child of runuser would otherwise continue, and compete with a repeated setup.
+                List<ProcessHandle> descendants = process.descendants().toList();
                 process.destroyForcibly();
+                descendants.forEach(ProcessHandle::destroyForcibly);
                 throw new IOException(
-                        command.getFirst() + " did not exit in " + COMMAND_LIMIT.toMinutes() + " minutes");
+                        String.join(" ", command) + " did not exit in " + commandLimit.toSeconds() + " seconds");
             }
             return new Result(
                     process.exitValue(), new String(Files.readAllBytes(output), StandardCharsets.UTF_8).strip());
