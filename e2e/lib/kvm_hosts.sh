@@ -54,6 +54,10 @@ kvm_disk_create() {
   rm "$root"/usr/lib/systemd/system-generators/*
   systemctl --quiet --root "$root" mask "${kvm_host_masked_units[@]}"
   cp "$1" "$root/tmp/vt.deb"
+  # On one emulated CPU, the optimizing compiler takes more time from the agent and its guests than it saves.
+  mkdir "$root/etc/systemd/system/vt-agent.service.d"
+  printf '[Service]\nEnvironment="VT_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"\n' \
+    > "$root/etc/systemd/system/vt-agent.service.d/emulation.conf"
   # shellcheck disable=SC2016 # the inner shell expands it
   expect_exit 0 unshare --mount --pid --net --fork sh -ec 'mount -t proc proc "$1/proc"; exec chroot "$1" apt-get install -y /tmp/vt.deb' sh "$root"
   rm "$root/tmp/vt.deb"
