@@ -157,3 +157,17 @@ def test_the_report_names_what_is_not_applied_without_its_arguments(tmp_path):
             "internal rewrites are not applied, and the files that they hide are closed (line 5)",
         ],
     ]
+
+
+def test_a_network_needs_no_warning_and_keeps_paid_downloads_closed(decide, tmp_path):
+    rules = ON + r"""RewriteRule ^([_0-9a-zA-Z-]+/)?wp-admin$ $1wp-admin/ [R=301,L]
+RewriteCond %{REQUEST_FILENAME} -f [OR]
+RewriteCond %{REQUEST_FILENAME} -d
+RewriteRule ^ - [L]
+RewriteRule ^([_0-9a-zA-Z-]+/)?(wp-(content|admin|includes).*) $2 [L]
+RewriteRule ^([_0-9a-zA-Z-]+/)?(.*\.php)$ $2 [L]
+RewriteRule . index.php [L]
+"""
+    paths = [f"wp-content/uploads/sites/2/{name}/a.zip" for name in ("2024", "woocommerce_uploads", "edd")]
+    assert decide({".htaccess": rules} | dict.fromkeys(paths, ""), *(f"/{path}" for path in paths)) == ["public", "403", "403"]
+    assert json.loads(php(CODE / "report.php", input=f"{tmp_path}/.htaccess\0")) == [[]]

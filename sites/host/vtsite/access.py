@@ -3,10 +3,12 @@
 import hashlib
 import secrets
 from dataclasses import dataclass
+from urllib.parse import urlsplit
 
-from vtsite import credentials, files, releases, wordpress
+from vtsite import credentials, environment, files, releases, wordpress
 from vtsite.credentials import Account
 from vtsite.layout import Layout
+from vtsite.model import Env
 from vtsite.step import Context, query
 
 LOGIN_SECONDS = 60
@@ -41,8 +43,16 @@ def login(ctx: Context) -> Login:
     env, token = ctx.env, secrets.token_urlsafe(32)
     releases.require_current(env)
     arguments = {"user": ctx.params(LoginRequest).user, "hash": hashlib.sha256(token.encode()).hexdigest(), "seconds": LOGIN_SECONDS}
-    user = wordpress.call(env, "grant-login", arguments, timeout=45, extensions=False)
-    return Login(f"{env.url}/vt-login#{token}", str(user), LOGIN_SECONDS, _basic_auth(ctx))
+    grant = wordpress.call(env, "grant-login", arguments, timeout=45, extensions=False)
+    return Login(f"{_origin(env, str(grant['dashboard']))}/vt-login#{token}", str(grant["user"]), LOGIN_SECONDS, _basic_auth(ctx))
+
+
+def _origin(env: Env, dashboard: str) -> str:
+    """In a network, a cookie must be set on the hostname of the user's site. The link never leads outside the environment."""
+    spec, url = environment.saved(env.id), urlsplit(dashboard)
+    if spec and spec.network and url.scheme in ("http", "https") and url.netloc in (hostname.name for hostname in env.hostnames):
+        return f"{url.scheme}://{url.netloc}"
+    return env.url
 
 
 @query("credentials")

@@ -19,11 +19,12 @@ from vtsite import (
     files,
     health,
     journal,
+    network,
     persistent,
     process,
     rehearsal,
     releases,
-    rewrite_tables,
+    relocation,
     scratch,
     wordpress,
 )
@@ -32,7 +33,6 @@ from vtsite.layout import Layout
 from vtsite.model import Env
 from vtsite.pause import write_pause
 from vtsite.render import Spec, hostnames
-from vtsite.rewrite import UrlRewriter
 from vtsite.rewrite_tables import Rewritten
 from vtsite.step import Context
 
@@ -100,9 +100,11 @@ class Stage:
             return
         url = self._env.url.rstrip("/")
         with scratch.connect(self._env) as connection:
-            self._rewritten = rewrite_tables.rewrite(connection, UrlRewriter(old_urls, url), table_prefix, charset)
+            self._rewritten = relocation.relocate(connection, self._env, table_prefix, charset, old_urls)
             options = database.quote(table_prefix + "options")
             database.execute(connection, f"UPDATE {options} SET option_value = %s WHERE option_name IN ('home', 'siteurl')", (url,))
+            if missing := network.missing_hostnames(connection, self._env, table_prefix):
+                self.warn(missing)
         self._ctx.log(f"rewrote {', '.join(sorted(set(old_urls)))} to {url} in {self._rewritten.values} values")
         for mention in self._rewritten.remaining:
             self._ctx.log(f"{mention.table}.{mention.column} still mentions the old host in {mention.rows} rows")

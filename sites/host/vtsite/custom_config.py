@@ -23,11 +23,15 @@ def has_code(text: str) -> bool:
     return any(php_source.statements(text))
 
 
+def defined(text: str) -> set[str]:
+    return {name for statement in php_source.statements(text) for name in old_config.defined_names(statement.tokens)}
+
+
 def with_imported(text: str, constants: Mapping[str, str]) -> tuple[str, list[str]]:
     """Returns the file with the imported constants, and the names of those that it omits because the user defines them."""
     before, _, rest = text.partition(_BEGIN)
     own = before + rest.partition(_END)[2] if _END in rest else text
-    taken = {name for statement in php_source.statements(own) for name in old_config.defined_names(statement.tokens)}
+    taken = defined(own)
     block = "".join(f"define({php_source.literal(name)}, {value});\n" for name, value in constants.items() if name not in taken)
     if block:
         own = re.sub(r"\?>\s*\Z", ";\n", own if own.strip() else EMPTY) + _BEGIN + block + _END

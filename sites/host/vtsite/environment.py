@@ -3,9 +3,24 @@
 import base64
 import hashlib
 import pwd
+from dataclasses import replace
 from pathlib import Path
 
-from vtsite import certificates, credentials, custom_config, database, files, mail, object_cache, outbound, page_cache, process, render, services
+from vtsite import (
+    certificates,
+    credentials,
+    custom_config,
+    database,
+    files,
+    mail,
+    network,
+    object_cache,
+    outbound,
+    page_cache,
+    process,
+    render,
+    services,
+)
 from vtsite.layout import NGINX_USER, SITE_USERS_GROUP, STATE, Layout, checked_name
 from vtsite.model import Env
 from vtsite.render import Spec
@@ -27,6 +42,8 @@ def configure(env: Env, table_prefix: str | None = None, charset: str | None = N
     _create_user(layout)
     _create_directories(layout)
     database.ensure(env)
+    spec = replace(spec, network=network.of(env, spec.table_prefix))
+    ipv6 = Path("/proc/net/if_inet6").exists()
     if env.object_cache:
         object_cache.enable(env)
     changes = [
@@ -37,8 +54,8 @@ def configure(env: Env, table_prefix: str | None = None, charset: str | None = N
         files.write(layout.authorized_keys, "".join(f"{key}\n" for key in env.ssh_keys), 0o644),
         files.write(layout.htpasswd, _htpasswd(secrets.basic_auth_password), 0o640, group=NGINX_USER),
         services.fpm().install(layout.user, render.fpm_pool(env)),
-        services.nginx().install(layout.user, render.nginx(env, layout.bypass_token, certificates.of(env), Path("/proc/net/if_inet6").exists())),
-        _configure_cron(env, env.cron),
+        services.nginx().install(layout.user, render.nginx(env, layout.bypass_token, certificates.of(env), ipv6, spec.network)),
+        _configure_cron(env, env.cron, spec.network),
     ]
     if defaults.env.object_cache and not env.object_cache:
         object_cache.disable(env)
@@ -129,7 +146,7 @@ def _htpasswd(password: str) -> str:
     return f"{credentials.BASIC_AUTH_USER}:{{SHA}}{base64.b64encode(hashlib.sha1(password.encode()).digest()).decode()}\n"
 
 
-def _configure_cron(env: Env, enabled: bool) -> bool:
+def _configure_cron(env: Env, enabled: bool, multisite: network.Network | None = None) -> bool:
     layout = Layout(env)
     service, timer = UNITS / layout.cron_service, UNITS / layout.cron_timer
     if not enabled:
@@ -141,7 +158,7 @@ def _configure_cron(env: Env, enabled: bool) -> bool:
         timer.unlink()
         process.run(["systemctl", "daemon-reload"])
         return True
-    changed = files.write(service, render.cron_service(env), 0o644) | files.write(timer, render.cron_timer(env), 0o644)
+    changed = files.write(service, render.cron_service(env, multisite), 0o644) | files.write(timer, render.cron_timer(env), 0o644)
     if changed or process.run(["systemctl", "is-active", layout.cron_timer], check=False).returncode != 0:
         process.run(["systemctl", "enable", "--now", layout.cron_timer])
     return changed

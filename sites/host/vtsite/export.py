@@ -1,6 +1,6 @@
 """Streams an environment as a plain tar archive that import accepts.
 
-    wp-config.php           the table prefix, character set and URL, and the salts unless the scope is files
+    wp-config.php           the table prefix, character set, URL and kind of network, and the salts unless the scope is files
     database.sql            unless the scope is files
     wp-config-custom.php    unless the scope is db
     wordpress/              unless the scope is db: the current release, with the uploads and the persistent directories in their places
@@ -69,6 +69,8 @@ def _write_config(env: Env, salts: dict[str, str], out: BinaryIO) -> None:
     spec = environment.saved(env.id) or Spec(env)
     constants = {"DB_CHARSET": spec.charset, "WP_HOME": env.url} | salts
     definitions = "".join(f"define('{name}', {php_source.literal(value)});\n" for name, value in constants.items())
+    if spec.network:
+        definitions += f"define('MULTISITE', true);\ndefine('SUBDOMAIN_INSTALL', {str(spec.network.subdomains).lower()});\n"
     text = f"<?php\n\n$table_prefix = '{spec.table_prefix}';\n{definitions}".encode()
     out.write(_header(CONFIG, len(text)) + text + _padding(len(text)))
 

@@ -2,10 +2,11 @@
 
 import time
 from dataclasses import dataclass
+from urllib.parse import urlsplit
 
 import pymysql
 
-from vtsite import database, environment, php_errors, probes, releases
+from vtsite import database, environment, network, php_errors, probes, releases
 from vtsite.errors import StepError
 from vtsite.layout import Layout
 from vtsite.model import Env
@@ -47,13 +48,19 @@ def check(env: Env, release: str | None = None, *, rehearsal: bool = False, time
     known = () if rehearsal else php_errors.since(env, release, 0).fatal
     headers = {"X-Vt-Bypass": Layout(env).bypass_token, "X-Vt-Release": release} | ({"X-Vt-Rehearsal": "1"} if rehearsal else {})
     findings, timed_out, slowest = [] if rehearsal else _check_database(env), False, 0.0
-    for probe in (*probes.STANDARD, *(Probe(path, path, Expect.PAGE) for path in env.health_paths)):
+    try:
+        of_network = [] if findings else _network_probes(env, rehearsal)
+    except StepError as error:
+        of_network, findings = [], [Finding("database", error.message)]
+    for probe in (*probes.STANDARD, *of_network, *(Probe(path, path, Expect.PAGE) for path in env.health_paths)):
         if findings:
             break
         started = time.monotonic()
         identity = {"X-Vt-Administrator": "1"} if probe.as_administrator else {}
+        # nginx may not serve a subsite's hostname yet, so the request names it only to WordPress.
+        identity |= {"Host": urlsplit(env.url).netloc, "X-Vt-Origin": probe.origin} if probe.origin else {}
         try:
-            response = probes.fetch(env.url, probe.path, headers | identity, timeout or env.php.max_execution_seconds + 10)
+            response = probes.fetch(probe.origin or env.url, probe.path, headers | identity, timeout or env.php.max_execution_seconds + 10)
             problem = probes.problem(probe.expect, response)
             known = () if response.ended_during_shutdown else known
         except probes.NoResponse as error:
@@ -97,6 +104,13 @@ def health_check(ctx: Context) -> Result:
     ctx.log(f"release {report.release_id}: {report.summary}")
     ctx.changed = False
     return Result(Health.of(report))
+
+
+def _network_probes(env: Env, rehearsal: bool) -> list[Probe]:
+    spec = environment.saved(env.id)
+    if not spec or not spec.network:
+        return []
+    return probes.of_network(network.subsites(env, spec.table_prefix, database.scratch_name(env, "rehearsal") if rehearsal else None))
 
 
 def _check_database(env: Env) -> list[Finding]:

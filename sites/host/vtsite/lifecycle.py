@@ -3,7 +3,7 @@
 import secrets
 from dataclasses import dataclass
 
-from vtsite import caches, database, environment, files, health, persistent, releases, url_change, wordpress
+from vtsite import caches, custom_config, database, environment, files, health, network, persistent, releases, url_change, wordpress
 from vtsite.credentials import Account
 from vtsite.errors import StepError
 from vtsite.layout import Layout
@@ -39,6 +39,17 @@ def configure(ctx: Context) -> None:
     if not Layout(ctx.env).pause_flag.exists():
         persistent.sync(ctx.env)
     ctx.log(f"configured {ctx.env.label} at {ctx.env.url}" if ctx.changed else "the configuration is up to date")
+    if (spec := environment.saved(ctx.env.id)) and spec.network:
+        _describe_network(ctx, spec.table_prefix, spec.network)
+
+
+def _describe_network(ctx: Context, table_prefix: str, found: network.Network) -> None:
+    ctx.log(f"{ctx.env.label} is a multisite network with {'subdomains' if found.subdomains else 'subdirectories'}")
+    with database.as_env(ctx.env) as connection:
+        if missing := network.missing_hostnames(connection, ctx.env, table_prefix):
+            ctx.log(f"warning: {missing}")
+    if repeated := sorted(custom_config.defined(custom_config.read(ctx.env)).intersection(network.CONSTANTS)):
+        ctx.log(f"warning: remove {', '.join(repeated)} from shared/{custom_config.NAME}; vt defines them, and PHP logs each repetition")
 
 
 @step("wordpress_install")

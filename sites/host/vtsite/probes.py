@@ -4,15 +4,18 @@ import http.client
 import json
 import re
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 from urllib.parse import quote, urljoin, urlsplit
+
+from vtsite.network import Subsite
 
 END_MARKER = b"<!-- vt:end-of-request -->"
 SHUTDOWN_MARKER = b"<!-- vt:shutdown -->"
 MAX_BODY_BYTES = 32 << 20
 MAX_REDIRECTS = 5
+MAX_SUBSITES = 10
 
 
 class Expect(Enum):
@@ -30,6 +33,8 @@ class Probe:
     path: str
     expect: Expect
     as_administrator: bool = False
+    # The scheme and host of a network's subsite.
+    origin: str | None = None
 
 
 # The admin probes come first, because many plugins migrate their tables on the first admin request.
@@ -40,6 +45,19 @@ STANDARD = (
     Probe("login page", "/wp-login.php", Expect.OPTIONAL_PAGE),
     Probe("REST index", "/?rest_route=/", Expect.JSON),
 )
+
+
+def of_network(subsites: Sequence[Subsite]) -> list[Probe]:
+    """Of many subsites, those come first whose theme and plugins no earlier one has."""
+    first = {subsite.extensions: subsite for subsite in reversed(subsites)}
+    found = [Probe("network admin page", "/wp-admin/network/sites.php", Expect.OPTIONAL_PAGE, as_administrator=True)]
+    for subsite in sorted(subsites, key=lambda subsite: first[subsite.extensions] is not subsite)[:MAX_SUBSITES]:
+        url = urlsplit(subsite.url)
+        origin = f"{url.scheme}://{url.netloc}"
+        found.append(Probe(f"admin-ajax.php of {subsite.url}", f"{url.path}wp-admin/admin-ajax.php?action=vt_health", Expect.AJAX, origin=origin))
+        # A subsite may be private.
+        found.append(Probe(f"home page of {subsite.url}", url.path, Expect.OPTIONAL_PAGE, origin=origin))
+    return found
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Any
 
-from vtsite import database, health, in_flight, php_errors, wordpress
+from vtsite import database, environment, health, in_flight, network, php_errors, wordpress
 from vtsite.errors import StepError
 from vtsite.health import Finding, Report
 from vtsite.layout import Layout
@@ -102,7 +102,15 @@ def rehearse(ctx: Context, release: str, change: Change | None, before: Report) 
 
 def migrate(target: Target) -> bool:
     """Loads WordPress outside PHP-FPM and its time limit, so that plugins can migrate. Returns whether WordPress upgraded its database."""
-    return bool(target.call("migrate", admin=True))
+    upgraded = bool(target.call("migrate", admin=True))
+    spec = environment.saved(target.env.id)
+    # WordPress loads the plugins of one site only, so each needs a process of its own.
+    for subsite in network.subsites(target.env, spec.table_prefix, target.database) if spec and spec.network else ():
+        try:
+            upgraded |= bool(replace(target, env=replace(target.env, url=subsite.url)).call("migrate", admin=True))
+        except StepError as error:
+            raise StepError(error.code, f"{subsite.url}: {error.message}", error.fix, error.transient) from error
+    return upgraded
 
 
 def verify(target: Target, before: Report, timeout: float | None = None) -> Report:

@@ -13,6 +13,7 @@ from vtsite.credentials import Credentials
 from vtsite.errors import StepError
 from vtsite.layout import INSTALLED_PACKAGE, PACKAGE, Layout
 from vtsite.model import Env, Hostname
+from vtsite.network import Network
 from vtsite.wordpress import php_settings
 
 _HOSTNAME = r"[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?"
@@ -25,6 +26,7 @@ class Spec:
     env: Env
     table_prefix: str = "wp_"
     charset: str = "utf8mb4"
+    network: Network | None = None
 
 
 def validate(spec: Spec) -> None:
@@ -48,9 +50,9 @@ def hostnames(env: Env) -> list[Hostname]:
     return [own, *(hostname for hostname in env.hostnames if hostname.name != own.name)]
 
 
-def nginx(env: Env, bypass_token: str, certificates: Mapping[str, Path], ipv6: bool) -> str:
+def nginx(env: Env, bypass_token: str, certificates: Mapping[str, Path], ipv6: bool, network: Network | None = None) -> str:
     """`certificates` has certbot's directory for each host name that is served over HTTPS."""
-    values = {"hostnames": hostnames(env), "migration_files": migration_tools.PATTERN}
+    values = {"hostnames": hostnames(env), "migration_files": migration_tools.PATTERN, "network": network}
     return _render("nginx.conf", env, bypass_token=bypass_token, certificates=certificates, ipv6=ipv6, **values)
 
 
@@ -63,8 +65,8 @@ def wp_config(spec: Spec, credentials: Credentials) -> str:
     return _render("wp-config.php", spec.env, spec=spec, credentials=credentials, allowed_ports=ports, literal=php_source.literal)
 
 
-def cron_service(env: Env) -> str:
-    return _render("cron.service", env, settings=php_settings(env))
+def cron_service(env: Env, network: Network | None = None) -> str:
+    return _render("cron.service", env, network=network, settings=php_settings(env))
 
 
 def cron_timer(env: Env) -> str:

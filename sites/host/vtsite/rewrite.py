@@ -6,7 +6,7 @@ deserialized, so objects of unknown classes, references and number formats survi
 
 import re
 from bisect import bisect_right
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 from urllib.parse import quote_from_bytes, urlsplit
@@ -98,15 +98,20 @@ _PERCENT = _Escaping(
 
 
 class UrlRewriter:
-    """Replaces each of the old URLs, under either scheme, with the new one. Raises ValueError for a URL that is not http or https."""
+    """Replaces each of the old URLs, under either scheme, with the new one. Raises ValueError for a URL that is not http or https.
 
-    def __init__(self, old_urls: Sequence[str], new_url: str) -> None:
-        self._new = _Url.parse(new_url)
+    `others` has further old URLs, each with a new one of its own. All are replaced in one pass, so no result is rewritten again.
+    """
+
+    def __init__(self, old_urls: Sequence[str], new_url: str, others: Mapping[str, str] | None = None) -> None:
+        new = _Url.parse(new_url)
+        self._new = {_Url.parse(url): new for url in old_urls} | {_Url.parse(old): _Url.parse(url) for old, url in (others or {}).items()}
+        self._new_hosts = sorted({new.host, *(url.host for url in self._new.values())}, key=len, reverse=True)
         # The longest path comes first, so that example.com/wp wins over example.com.
-        self._old = sorted({_Url.parse(url) for url in old_urls}, key=lambda url: (-len(url.segments), url.host, url.port or 0))
+        self._old = sorted(self._new, key=lambda url: (-len(url.segments), url.host, url.port or 0))
         self.old_hosts = sorted({url.host for url in self._old}, key=lambda host: (-len(host), host))
         self._host = re.compile(b"|".join(map(re.escape, self.old_hosts)) or rb"(?!)")
-        gone = b"|".join(re.escape(host) for host in self.old_hosts if host != self._new.host) or rb"(?!)"
+        gone = b"|".join(re.escape(host) for host in self.old_hosts if host not in self._new_hosts) or rb"(?!)"
         self._mention = re.compile(rb"(?:" + gone + rb")(?![a-z0-9_]|[.-]+[a-z0-9])")
 
     def rewrite(self, value: bytes) -> bytes:
@@ -118,7 +123,10 @@ class UrlRewriter:
 
     def mentions_old_host(self, value: bytes) -> bool:
         """Whether a rewritten value still names an old host, for example in an e-mail address."""
-        return self._mention.search(value.lower().replace(b"/" + self._new.host, b"/").replace(b"%2f" + self._new.host, b"/")) is not None
+        value = value.lower()
+        for host in self._new_hosts if self._mention.search(value) else ():
+            value = value.replace(b"/" + host, b"/").replace(b"%2f" + host, b"/")
+        return self._mention.search(value) is not None
 
     def _edits(self, value: bytes, nesting: int) -> list[_Edit]:
         lower = value.lower()
@@ -191,17 +199,18 @@ class UrlRewriter:
                 continue
             for old in self._old:
                 if old.host == host[0] and (url_end := _match_rest(old, value, host.end(), end, prefix)) is not None:
-                    yield _Edit(prefix.start(), url_end, self._spell(prefix))
+                    yield _Edit(prefix.start(), url_end, _spell(self._new[old], prefix))
                     start = url_end
                     break
 
-    def _spell(self, prefix: re.Match[bytes]) -> bytes:
-        """Returns the new URL, encoded as the old one was."""
-        slash, new = prefix["slash"], self._new
-        colon = prefix["colon"] or (b"%253A" if slash.startswith(b"%25") else b"%3A" if slash.startswith(b"%") else b":")
-        scheme = new.scheme + colon if prefix["scheme"] else b""
-        port = colon + b"%d" % new.port if new.port else b""
-        return scheme + slash + slash + new.host + port + b"".join(slash + segment for segment in new.segments)
+
+def _spell(new: _Url, prefix: re.Match[bytes]) -> bytes:
+    """Returns the new URL, encoded as the old one was."""
+    slash = prefix["slash"]
+    colon = prefix["colon"] or (b"%253A" if slash.startswith(b"%25") else b"%3A" if slash.startswith(b"%") else b":")
+    scheme = new.scheme + colon if prefix["scheme"] else b""
+    port = colon + b"%d" % new.port if new.port else b""
+    return scheme + slash + slash + new.host + port + b"".join(slash + segment for segment in new.segments)
 
 
 def _match_rest(old: _Url, value: bytes, position: int, end: int, prefix: re.Match[bytes]) -> int | None:

@@ -1,5 +1,6 @@
 """Applies the URL rewriter to every text column of a database. Nothing else may write to the database meanwhile."""
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -67,19 +68,28 @@ def rewrite(connection: "pymysql.Connection[Any]", rewriter: UrlRewriter, table_
     """Leaves posts.guid unchanged, and also any value that would no longer fit its column; those are reported."""
     execute(connection, "SET SESSION sql_mode = '', foreign_key_checks = 0")
     values, remaining = 0, Counter[tuple[str, str]]()
+    posts = re.compile(re.escape(table_prefix) + r"(\d+_)?posts")
+    # A search for example.com also finds its subdomains, of which a network may have hundreds.
+    hosts = [host for host in rewriter.old_hosts if not any(other in host for other in rewriter.old_hosts if other != host)]
     for name, group in groupby(_columns(connection), lambda column: column.table):
         columns = list(group)
-        texts = [column for column in columns if column.is_text and (name, column.name) != (f"{table_prefix}posts", "guid")]
-        if texts and rewriter.old_hosts:
-            values += _Table(connection, rewriter, site_charset, columns, texts).rewrite(remaining)
+        texts = [column for column in columns if column.is_text and not (column.name == "guid" and posts.fullmatch(name))]
+        if texts and hosts:
+            values += _Table(connection, rewriter, hosts, site_charset, columns, texts).rewrite(remaining)
     return Rewritten(values, tuple(Mention(table, column, rows) for (table, column), rows in remaining.most_common(_MAX_REPORTED_COLUMNS)))
 
 
 class _Table:
     def __init__(
-        self, connection: "pymysql.Connection[Any]", rewriter: UrlRewriter, site_charset: str, columns: Sequence[_Column], texts: Sequence[_Column]
+        self,
+        connection: "pymysql.Connection[Any]",
+        rewriter: UrlRewriter,
+        hosts: Sequence[bytes],
+        site_charset: str,
+        columns: Sequence[_Column],
+        texts: Sequence[_Column],
     ) -> None:
-        self._connection, self._rewriter, self._site_charset = connection, rewriter, site_charset
+        self._connection, self._rewriter, self._hosts, self._site_charset = connection, rewriter, hosts, site_charset
         self._columns, self._texts = columns, texts
         self._name = quote(columns[0].table)
         self._any_mention = " OR ".join(map(self._mentions, texts))
@@ -110,7 +120,7 @@ class _Table:
     def _mentions(self, column: _Column) -> str:
         # latin1 ignores case as well, and is compared several times faster than Unicode.
         text = f"CONVERT(CAST({quote(column.name)} AS BINARY) USING latin1)"
-        return "(" + " OR ".join(f"{text} LIKE _latin1 x'25{host.hex()}25'" for host in self._rewriter.old_hosts) + ")"
+        return "(" + " OR ".join(f"{text} LIKE _latin1 x'25{host.hex()}25'" for host in self._hosts) + ")"
 
     @contextmanager
     def _key(self) -> Iterator[str]:

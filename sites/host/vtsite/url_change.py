@@ -2,10 +2,9 @@
 
 from urllib.parse import urlsplit
 
-from vtsite import database, rewrite_tables
+from vtsite import database, relocation
 from vtsite.pause import write_pause
 from vtsite.render import Spec
-from vtsite.rewrite import UrlRewriter
 from vtsite.step import Context
 
 
@@ -16,7 +15,7 @@ def rewrite_content(ctx: Context, previous: Spec) -> None:
     with write_pause(ctx, "url-change") as changes:
         changes.save_database()
         with database.as_env(ctx.env) as connection:
-            rewritten = rewrite_tables.rewrite(connection, UrlRewriter([old_url], new_url), previous.table_prefix, previous.charset)
+            rewritten = relocation.relocate(connection, ctx.env, previous.table_prefix, previous.charset, [old_url])
     ctx.log(f"rewrote {rewritten.values} values")
     if urlsplit(old_url).hostname != urlsplit(new_url).hostname:
         for mention in rewritten.remaining:

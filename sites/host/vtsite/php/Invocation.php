@@ -22,7 +22,7 @@ final class Invocation
         $_SERVER['HTTP_HOST'] = $url['host'] . (isset($url['port']) ? ":{$url['port']}" : '');
         $_SERVER['SERVER_NAME'] = $url['host'];
         $_SERVER['HTTPS'] = $url['scheme'] === 'https' ? 'on' : 'off';
-        $_SERVER += ['REQUEST_URI' => '/', 'REQUEST_METHOD' => 'GET', 'REMOTE_ADDR' => '127.0.0.1'];
+        $_SERVER += ['REQUEST_URI' => $url['path'] ?? '/', 'REQUEST_METHOD' => 'GET', 'REMOTE_ADDR' => '127.0.0.1'];
         $_SERVER += ['SERVER_PROTOCOL' => 'HTTP/1.1', 'SERVER_PORT' => $url['scheme'] === 'https' ? '443' : '80'];
 
         define('WP_DISABLE_FATAL_ERROR_HANDLER', true);
@@ -61,6 +61,7 @@ final class Invocation
     {
         $filters = [
             'pre_option_active_plugins' => static fn () => [],
+            'pre_site_option_active_sitewide_plugins' => static fn () => [],
             'template_directory' => static fn () => '/nonexistent',
             'stylesheet_directory' => static fn () => '/nonexistent',
         ];

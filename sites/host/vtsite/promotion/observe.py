@@ -13,7 +13,7 @@ from typing import Any
 import pymysql
 from pymysql.cursors import SSCursor
 
-from vtsite import content, environment, persistent, process, releases, scratch
+from vtsite import content, environment, network, persistent, process, releases, scratch
 from vtsite.database import execute, quote
 from vtsite.layout import PACKAGE, Layout
 from vtsite.model import Env
@@ -53,14 +53,14 @@ _OTHER_ITEMS = """
         (SELECT SUM(CRC32(CONCAT_WS('|', meta_key, meta_value))) FROM {commentmeta} m WHERE m.comment_id = c.comment_ID)))
     FROM {comments} c WHERE comment_approved <> 'spam'
     UNION ALL
-    SELECT 'user', ID, CRC32(CONCAT_WS('|', user_login, user_pass, user_email, display_name,
-        (SELECT SUM(CRC32(CONCAT_WS('|', meta_key, meta_value))) FROM {usermeta}
-         WHERE user_id = ID AND meta_key NOT REGEXP 'session_tokens|user-settings|quick_press|community-events|last_active|persisted_preferences')))
-    FROM {users}
-    UNION ALL
     SELECT IF(taxonomy = 'nav_menu', 'menu', 'term'), CONCAT('term ', term_taxonomy_id), CRC32(CONCAT_WS('|', name, slug, description, parent,
         (SELECT SUM(CRC32(CONCAT_WS('|', meta_key, meta_value))) FROM {termmeta} m WHERE m.term_id = t.term_id)))
     FROM {terms} t JOIN {term_taxonomy} x ON x.term_id = t.term_id"""
+_USERS = """
+    SELECT 'user', ID, CRC32(CONCAT_WS('|', user_login, user_pass, user_email, display_name,
+        (SELECT SUM(CRC32(CONCAT_WS('|', meta_key, meta_value))) FROM {usermeta}
+         WHERE user_id = ID AND meta_key NOT REGEXP 'session_tokens|user-settings|quick_press|community-events|last_active|persisted_preferences')))
+    FROM {users}"""
 
 
 def snapshot(env: Env) -> Snapshot:
@@ -101,22 +101,46 @@ def option_digest(env: Env) -> Callable[[bytes], str]:
 
 
 def _content(connection: "pymysql.Connection[Any]", env: Env, prefix: str) -> tuple[dict[str, dict[str, int]], dict[str, Table]]:
-    names = {name: quote(prefix + name) for name in _WORDPRESS_TABLES}
+    blogs, existing = network.blogs(connection, prefix), set(scratch.tables(connection))
+    # The ids of a subsite's items start with its own.
+    sites = {prefix: ""} | {blog.table_prefix: f"{blog.id}/" for blog in blogs[1:] if blog.table_prefix}
     items: defaultdict[str, dict[str, int]] = defaultdict(dict)
-    for post_type, key, digest in _stream(connection, _POSTS.format(**names), (hostnames(env)[0].name,)):
-        items[_KINDS.get(post_type, f"{post_type} post")][str(key)] = digest
-    for kind, key, digest in _stream(connection, _OTHER_ITEMS.format(**names)):
-        items[kind][str(key)] = digest
-    tables = {}
-    for table in scratch.tables(connection):
-        if table in (prefix + name for name in _ORDER_TABLES):
+    for own, site in sites.items():
+        names = {name: quote(own + name) for name in _WORDPRESS_TABLES}
+        for post_type, key, digest in _stream(connection, _POSTS.format(**names), (hostnames(env)[0].name,)):
+            items[_KINDS.get(post_type, f"{post_type} post")][f"{site}{key}"] = digest
+        for kind, key, digest in _stream(connection, (_OTHER_ITEMS if site else f"{_OTHER_ITEMS} UNION ALL {_USERS}").format(**names)):
+            items[kind][f"{site}{key}"] = digest
+        for table in existing.intersection(own + name for name in _ORDER_TABLES):
             # An order that also has a post counts once.
             for (key,) in _stream(connection, f"SELECT id FROM {quote(table)}"):
-                items[drift.ORDER].setdefault(str(key), 0)
-        if table not in (prefix + name for name in _WORDPRESS_TABLES) and not _VOLATILE_TABLES.fullmatch(table):
+                items[drift.ORDER].setdefault(f"{site}{key}", 0)
+    covered = {own + name for own in sites for name in _WORDPRESS_TABLES}
+    if blogs:
+        items.update(_network_items(connection, prefix, blogs))
+        covered |= {prefix + name for name in ("blogs", "blogmeta", "site", "sitemeta")}
+    tables = {}
+    for table in sorted(existing - covered):
+        if not _VOLATILE_TABLES.fullmatch(table):
             rows = execute(connection, f"SELECT COUNT(*) FROM {quote(table)}")[0][0]
             tables[table] = Table(rows, execute(connection, f"CHECKSUM TABLE {quote(table)}")[0][1] or 0)
     return dict(items), tables
+
+
+def _network_items(connection: "pymysql.Connection[Any]", prefix: str, blogs: list[network.Blog]) -> dict[str, dict[str, int]]:
+    """A promotion of code moves none of these, so they count as content."""
+    plugins, shared, own = dict[str, int](), dict[str, int](), dict[str, int]()
+    for name, value in _stream(connection, f"SELECT meta_key, CAST(meta_value AS BINARY) FROM {quote(prefix + 'sitemeta')}"):
+        if name == "active_sitewide_plugins":
+            plugins = {plugin.decode(errors="replace"): 0 for plugin in re.findall(rb's:\d+:"(.*?)";', value or b"")}
+        elif name and name != "blog_count" and options.is_compared(name):
+            shared[name] = zlib.crc32(value or b"")
+    for blog in blogs[1:]:
+        if blog.table_prefix:
+            rows = _stream(connection, f"SELECT option_name, CRC32(option_value) FROM {quote(blog.table_prefix + 'options')}")
+            own |= {f"{blog.id}/{name}": digest for name, digest in rows if options.is_compared(name)}
+    subsites = {str(blog.id): zlib.crc32(f"{blog.domain}{blog.path} {blog.suspended}".encode()) for blog in blogs[1:]}
+    return {"subsite": subsites, "subsite option": own, "network option": shared, "network-active plugin": plugins}
 
 
 def _stream(connection: "pymysql.Connection[Any]", statement: str, args: tuple[object, ...] | None = None) -> Iterator[tuple[Any, ...]]:

@@ -3,9 +3,14 @@
 from dataclasses import dataclass, replace
 from enum import StrEnum
 from pathlib import Path
+from typing import Any
 
-from vtsite import caches, content, database, disk_space, environment, files, persistent, process, releases, rollout, scratch
+import pymysql
+
+from vtsite import caches, content, database, disk_space, environment, files, network, persistent, process, releases, rollout, scratch
+from vtsite.errors import StepError
 from vtsite.layout import Layout
+from vtsite.model import Env
 from vtsite.promotion import baseline, components, drift, observe, settings
 from vtsite.promotion.drift import Drift
 from vtsite.promotion.settings import changed_since_check
@@ -58,6 +63,8 @@ class _Observed:
 @step("env_promote")
 def promote(ctx: Context) -> Result:
     params, outcome = ctx.params(Params), None
+    if params.options:
+        _refuse_network(ctx)
     if params.mode is Mode.REPLACE:
         _replace(ctx, params)
     else:
@@ -72,6 +79,14 @@ def promote(ctx: Context) -> Result:
     assert plan
     baseline.save(ctx.source, plan.baseline)
     return replace(plan.result, rollout=outcome)
+
+
+def _refuse_network(ctx: Context) -> None:
+    """An option of the main site can depend on the options and addresses of the other sites, which would stay behind."""
+    for env in (ctx.source, ctx.env):
+        if (spec := environment.saved(env.id)) and spec.network:
+            fix = f"promote only the code, and change the settings in wp-admin: vt sites promote {ctx.source.label} --backup --wait"
+            raise StepError("promotion_blocked", f"{env.label} is a multisite network, whose settings cannot be promoted", fix)
 
 
 def _recheck(ctx: Context, params: Params) -> _Observed:
@@ -140,10 +155,7 @@ def _replace(ctx: Context, params: Params) -> None:
         # The target's new baseline is taken before visitors can write to it.
         with scratch.connect(ctx.env) as connection:
             prefix = environment.table_prefix(ctx.source)
-            live = f"{database.quote(Layout(ctx.env).database)}.{database.quote(environment.table_prefix(ctx.env) + 'options')}"
-            visibility = f"""UPDATE {database.quote(prefix + 'options')} incoming JOIN {live} live USING (option_name)
-                             SET incoming.option_value = live.option_value WHERE option_name = 'blog_public'"""
-            database.execute(connection, visibility)
+            _retain_visibility(connection, ctx.env, prefix)
             uploads = observed.source.content.items[observe.UPLOAD]
             target = observe.of_database(connection, ctx.env, prefix, params.release_id, observed.files, uploads)
         # A kept component remains a change of the target, so that the next promotion does not overwrite it silently.
@@ -155,6 +167,18 @@ def _replace(ctx: Context, params: Params) -> None:
         _require_confirmed(ctx, params, observed.baseline, observed.target)
 
     content.replace(ctx, prepare, params.release_id, check_under_pause)
+
+
+def _retain_visibility(connection: "pymysql.Connection[Any]", env: Env, prefix: str) -> None:
+    """Each site stays as visible to search engines as it is in the target."""
+    name, live_prefix = Layout(env).database, environment.table_prefix(env)
+    existing = scratch.tables(connection, name)
+    for table in ("options", *(f"{blog.id}_options" for blog in network.blogs(connection, prefix)[1:] if blog.table_prefix)):
+        if live_prefix + table in existing:
+            live = f"{database.quote(name)}.{database.quote(live_prefix + table)}"
+            visibility = f"""UPDATE {database.quote(prefix + table)} incoming JOIN {live} live USING (option_name)
+                             SET incoming.option_value = live.option_value WHERE option_name = 'blog_public'"""
+            database.execute(connection, visibility)
 
 
 def _require_confirmed(ctx: Context, params: Params, recorded: Baseline, target: Snapshot) -> None:

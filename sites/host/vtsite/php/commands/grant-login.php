@@ -1,14 +1,16 @@
 <?php
 
-// Stores the hash of a login token for a user, by default the first administrator. Returns the user's name.
+// Stores the hash of a login token for a user, by default the first administrator or super admin.
+// Returns the user's name, and the URL of the user's dashboard.
 
 declare(strict_types=1);
 
 use Vt\CommandError;
 
-return static function (array $args): string {
+return static function (array $args): array {
+    $query = is_multisite() ? ['blog_id' => 0, 'login__in' => get_super_admins() ?: ['']] : ['role' => 'administrator'];
     $user = $args['user'] === null
-        ? current(get_users(['role' => 'administrator', 'orderby' => 'ID', 'number' => 1]))
+        ? current(get_users($query + ['orderby' => 'ID', 'number' => 1]))
         : (get_user_by('login', $args['user']) ?: get_user_by('email', $args['user']));
     if (!$user) {
         $missing = $args['user'] === null ? 'administrator' : "user named {$args['user']}";
@@ -24,5 +26,6 @@ return static function (array $args): string {
     if (@file_put_contents(VT_LOGIN_TOKENS . "/{$args['hash']}", $grant) === false) {
         throw new CommandError('host_error', 'cannot store the login token: ' . error_get_last()['message']);
     }
-    return $user->user_login;
+    $elsewhere = is_multisite() && !is_super_admin($user->ID);
+    return ['user' => $user->user_login, 'dashboard' => $elsewhere ? get_dashboard_url($user->ID) : admin_url()];
 };

@@ -10,5 +10,9 @@ return static function (): bool {
     }
     require_once ABSPATH . 'wp-admin/includes/upgrade.php';
     wp_upgrade();
+    if (is_multisite() && is_main_site()) {
+        // The job upgrades the other sites next, so the network admin need not ask for it.
+        update_site_option('wpmu_upgrade_site', $GLOBALS['wp_db_version']);
+    }
     return true;
 };

@@ -31,6 +31,17 @@ final class Review
         );
     }
 
+    /** nginx has the equivalent of the rules for permalinks and for the sites of a network. */
+    private static function isOfWordPress(Directive $rule): bool
+    {
+        $pattern = preg_replace('~^\^(\(\[_0-9a-zA-Z-]\+/\)\?)?~', '', $rule->argument(0));
+        return $rule->argument(2) === '[L]' && match ($pattern) {
+            '.' => ltrim($rule->argument(1), '/') === 'index.php',
+            '(wp-(content|admin|includes).*)', '(.*\.php)$' => in_array($rule->argument(1), ['$1', '$2'], true),
+            default => false,
+        };
+    }
+
     private static function problems(array $directives): \Generator
     {
         foreach ($directives as $directive) {
@@ -58,7 +69,7 @@ final class Review
             $name === 'require' && !in_array($provider, Access::PROVIDERS, true) => 'require matches no visitor',
             in_array($name, ['allow', 'deny'], true) && $hostNames => 'host names match no visitor',
             $name === 'rewritecond' && !Rewrites::canEvaluate($each) => 'rewritecond is not evaluated',
-            $name === 'rewriterule' && Rewrites::isInternal($each) && $each->arguments !== ['.', '/index.php', '[L]']
+            $name === 'rewriterule' && Rewrites::isInternal($each) && !self::isOfWordPress($each)
                 => 'internal rewrites are not applied, and the files that they hide are closed',
             $name === 'options' && !preg_grep('/^\+?(indexes|execcgi|includes|multiviews)$/i', $each->arguments),
             $name === 'rewriteoptions' && $each->keyword() === 'inherit',

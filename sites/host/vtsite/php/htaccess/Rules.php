@@ -15,6 +15,8 @@ final class Rules
         '/wp-content/uploads/edd/' => "Deny from all\n<Files ~ \.(jpe?g|png|gif|webp)$>\nAllow from all\n</Files>",
     ];
 
+    private const SUBSITE_UPLOADS = '~^(/wp-content/uploads/)sites/\d+/~';
+
     /** Lasts for one request, which may be evaluated twice. */
     private static array $parsed = [];
 
@@ -45,8 +47,8 @@ final class Rules
                 $files[$directory] = self::$parsed[$file] ??= Parser::read($file);
             } elseif (!is_dir($request->root . $directory)) {
                 break;
-            } elseif (isset(self::DEFAULTS[$directory])) {
-                $files[$directory] = Parser::parse(self::DEFAULTS[$directory], $file);
+            } elseif ($default = self::DEFAULTS[preg_replace(self::SUBSITE_UPLOADS, '$1', $directory)] ?? null) {
+                $files[$directory] = Parser::parse($default, $file);
             }
         }
         return $files;

@@ -40,7 +40,9 @@ final class MagicLogin
             wp_die($message, 'Login link expired', ['response' => 403]);
         }
         wp_set_auth_cookie($user->ID);
-        wp_safe_redirect(admin_url(), 303);
+        // A user of a network need not belong to its main site.
+        $elsewhere = is_multisite() && !is_super_admin($user->ID);
+        wp_safe_redirect($elsewhere ? get_dashboard_url($user->ID) : admin_url(), 303);
         exit;
     }
 

@@ -17,6 +17,12 @@ final class ObjectCache
     /** @var array<string, true> */
     private array $localOnlyGroups = [];
 
+    /** @var array<string, true> */
+    private array $globalGroups = [];
+
+    /** In a network, each site has its own keys in the groups that are not global. */
+    private string $sitePrefix = '';
+
     public function __construct(private readonly RedisStore $store)
     {
     }
@@ -25,7 +31,8 @@ final class ObjectCache
     public function find(array $keys, string $group, bool $force): array
     {
         $this->local[$group] ??= [];
-        $wanted = $force ? $keys : array_filter($keys, fn ($key) => !array_key_exists($key, $this->local[$group]));
+        $scoped = array_map(fn ($key) => $this->scoped($key, $group), $keys);
+        $wanted = $force ? $scoped : array_filter($scoped, fn ($key) => !array_key_exists($key, $this->local[$group]));
         if ($wanted && $this->persists($group)) {
             $stored = $this->store->get($group, array_values($wanted));
             foreach ($wanted as $key) {
@@ -36,9 +43,9 @@ final class ObjectCache
             }
         }
         $found = [];
-        foreach ($keys as $key) {
+        foreach ($scoped as $index => $key) {
             if (array_key_exists($key, $this->local[$group])) {
-                $found[$key] = self::copy($this->local[$group][$key]);
+                $found[$keys[$index]] = self::copy($this->local[$group][$key]);
             }
         }
         $this->cache_hits += count($found);
@@ -49,6 +56,7 @@ final class ObjectCache
     /** $condition is as for RedisStore::set. */
     public function store(int|string $key, mixed $value, string $group, int $ttl, ?string $condition = null): bool
     {
+        $key = $this->scoped($key, $group);
         $stored = $this->persists($group) ? $this->store->set($group, $key, $value, $ttl, $condition) : null;
         $stored ??= $condition === null || ($condition === 'xx') === array_key_exists($key, $this->local[$group] ?? []);
         if ($stored) {
@@ -59,6 +67,7 @@ final class ObjectCache
 
     public function increment(int|string $key, int $offset, string $group): int|false
     {
+        $key = $this->scoped($key, $group);
         $change = static fn (mixed $value): int => max(0, (is_numeric($value) ? (int) $value : 0) + $offset);
         $value = $this->persists($group) ? $this->store->update($group, $key, $change) : null;
         $value ??= array_key_exists($key, $this->local[$group] ?? []) ? $change($this->local[$group][$key]) : false;
@@ -67,6 +76,7 @@ final class ObjectCache
 
     public function remove(int|string $key, string $group): bool
     {
+        $key = $this->scoped($key, $group);
         $existed = array_key_exists($key, $this->local[$group] ?? []);
         unset($this->local[$group][$key]);
         return ($this->persists($group) && $this->store->delete($group, $key)) || $existed;
@@ -88,6 +98,21 @@ final class ObjectCache
     public function keepLocal(array $groups): void
     {
         $this->localOnlyGroups += array_fill_keys($groups, true);
+    }
+
+    public function shareAcrossSites(array $groups): void
+    {
+        $this->globalGroups += array_fill_keys($groups, true);
+    }
+
+    public function switchToSite(int $id): void
+    {
+        $this->sitePrefix = "$id:";
+    }
+
+    private function scoped(int|string $key, string $group): int|string
+    {
+        return $this->sitePrefix === '' || isset($this->globalGroups[$group]) ? $key : $this->sitePrefix . $key;
     }
 
     private function persists(string $group): bool

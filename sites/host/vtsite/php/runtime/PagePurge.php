@@ -16,6 +16,7 @@ final class PagePurge
         'update_option_blogname', 'update_option_blogdescription', 'update_option_permalink_structure',
         'update_option_show_on_front', 'update_option_page_on_front', 'update_option_sidebars_widgets',
         'woocommerce_product_set_stock_status', 'woocommerce_variation_set_stock_status', 'vt_purge_page_cache',
+        'wp_initialize_site', 'wp_delete_site',
     ];
 
     /** Post types that have no page of their own, but appear on others. */
@@ -28,10 +29,17 @@ final class PagePurge
         foreach (self::ACTIONS as $action) {
             add_action($action, $this->schedule(...));
         }
+        add_action('wp_update_site', function (\WP_Site $new, \WP_Site $old): void {
+            if (array_diff_key(array_diff_assoc($new->to_array(), $old->to_array()), ['last_updated' => true])) {
+                $this->schedule();
+            }
+        }, 10, 2);
         // A saved settings page may have put the site behind a password.
         if (defined('WP_ADMIN') && !defined('DOING_AJAX') && ($_SERVER['REQUEST_METHOD'] ?? '') === 'POST') {
             add_action('added_option', $this->scheduleIfSetting(...));
             add_action('updated_option', $this->scheduleIfSetting(...));
+            add_action('add_site_option', $this->scheduleIfSetting(...));
+            add_action('update_site_option', $this->scheduleIfSetting(...));
         }
         add_action('transition_post_status', function (string $new, string $old, \WP_Post $post): void {
             if ($new === 'publish' || $old === 'publish') {

@@ -30,6 +30,10 @@ if (($_SERVER['VT_BYPASS'] ?? '') === '1') {
     require __DIR__ . '/health-check.php';
 }
 
+if (defined('MULTISITE') && MULTISITE && defined('DOMAIN_CURRENT_SITE')) {
+    require __DIR__ . '/network.php';
+}
+
 if (defined('VT_REDIS_USER') && !VT_REHEARSAL) {
     require __DIR__ . '/RedisStore.php';
     require __DIR__ . '/ObjectCache.php';

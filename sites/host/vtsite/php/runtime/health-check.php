@@ -17,7 +17,10 @@ add_filter('recovery_mode_email', static fn (array $email): array => ['to' => []
 if (isset($_SERVER['HTTP_X_VT_ADMINISTRATOR'])) {
     // Admin menus and notices run only for a user who is logged in. The session exists only in this request's memory.
     add_action('plugins_loaded', static function (): void {
-        $id = (int) (get_users(['role' => 'administrator', 'number' => 1, 'fields' => 'ID'])[0] ?? 0);
+        $query = is_multisite()
+            ? ['blog_id' => 0, 'login__in' => get_super_admins() ?: ['']]
+            : ['role' => 'administrator'];
+        $id = (int) (get_users($query + ['number' => 1, 'fields' => 'ID'])[0] ?? 0);
         if ($id === 0) {
             return;
         }

@@ -6,6 +6,7 @@
 function wp_cache_init()
 {
     $GLOBALS['wp_object_cache'] = new Vt\ObjectCache(new Vt\RedisStore(VT_REDIS_USER, VT_REDIS_PASSWORD));
+    wp_cache_switch_to_blog(get_current_blog_id());
 }
 
 function vt_cache_group($group): string
@@ -85,12 +86,14 @@ function wp_cache_add_non_persistent_groups($groups)
 
 function wp_cache_add_global_groups($groups)
 {
-    // Global groups matter only for multisite, which vt does not host.
+    $GLOBALS['wp_object_cache']->shareAcrossSites((array) $groups);
 }
 
 function wp_cache_switch_to_blog($blog_id)
 {
-    // As above.
+    if (is_multisite()) {
+        $GLOBALS['wp_object_cache']->switchToSite((int) $blog_id);
+    }
 }
 
 function wp_cache_close()

@@ -13,6 +13,10 @@ if (($_SERVER['VT_BYPASS'] ?? '') === '1') {
     if (isset($_SERVER['HTTP_X_VT_REHEARSAL'])) {
         $_SERVER['VT_REHEARSAL'] = '1';
     }
+    if (isset($_SERVER['HTTP_X_VT_ORIGIN'])) {
+        [$vtScheme, $_SERVER['HTTP_HOST']] = explode('://', $_SERVER['HTTP_X_VT_ORIGIN'], 2);
+        $_SERVER['HTTPS'] = $vtScheme === 'https' ? 'on' : 'off';
+    }
     register_shutdown_function(static function (): void {
         $fatal = E_ERROR | E_PARSE | E_CORE_ERROR | E_COMPILE_ERROR | E_USER_ERROR;
         $failed = static fn (): bool => ((error_get_last()['type'] ?? 0) & $fatal) !== 0;
