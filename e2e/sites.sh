@@ -27,7 +27,7 @@ all_steps() {
     first_site domain wrong_dns wildcard wp_cli magic_login caches isolation sftp cron mail php_limits \
     update promote deploy break_production faults interrupted_pause guilty_plugin \
     launch promote_settings late_rollback no_lost_order \
-    backup_and_restore import bad_imports \
+    backup_and_restore import bad_imports wpress multisite \
     agency_import private_content inert_copy recovery trusted_proxy \
     cancel_and_reset server_crash unreachable_host \
     delete

@@ -204,7 +204,6 @@ def test_finds_a_web_root_and_ignores_the_sql_of_plugins(unpack):
         ({"db.sql": DUMP}, "archive_incomplete: there is no wp-content"),
         (CONTENT | {"a.sql": DUMP, "b.sql": DUMP}, "several SQL dumps: a.sql, b.sql"),
         (under("a", CONTENT) | under("b", CONTENT), "more than one site: a/wp-content and b/wp-content"),
-        (CONTENT | {"wp-config.php": b"<?php define('MULTISITE', true);"}, "multisite_unsupported"),
         ({"site.wpress": b"x"}, ".wpress"),
     ],
 )

@@ -1,8 +1,10 @@
+import gzip
+import json
 import tarfile
 from types import SimpleNamespace
 
 import pytest
-from test_archive import DUMP, tar_of, tree, under
+from test_archive import DUMP, refusal, tar_of, tree, under
 from vtsite import import_files, import_source
 
 CONTENT = {"themes/t/style.css": b"css", "uploads/a.png": b"png"}
@@ -105,3 +107,15 @@ def test_nothing_outside_the_archive_is_read_or_changed(arrange, tmp_path):
     site = arrange(under("www", SITE | entries) | {"db.sql": DUMP}, "../../../other")
     assert set(site.files) == {*SITE, ".htaccess"} and not (site.root / "wp-content/mu-plugins").is_symlink()
     assert tree(tmp_path / "other") == {"pantheon.php": b"secret"}
+
+
+def test_the_dumps_of_a_duplicator_package_are_joined_in_the_listed_order(tmp_path):
+    def joined(name, listed):
+        parts = {"db_dumps/b.sql.gz": gzip.compress(DUMP + b"-- b"), "db_dumps/a.sql": b"SET NAMES utf8;"}
+        descriptor = {"archive.txt": json.dumps({"dbInfo": {"dumpFiles": listed}}).encode()}
+        (tmp_path / name).write_bytes(tar_of(SITE | under("dup-installer/dup_descriptors_1", parts | descriptor)))
+        return import_source.unpack([import_source.Upload(name, tmp_path / name)], tmp_path / f"{name}-out").dump.path.read_bytes()
+
+    assert joined("listed", ["b.sql", "a.sql"]) == DUMP + b"-- b\nSET NAMES utf8;\n"
+    assert joined("unlisted", []) == b"SET NAMES utf8;\n" + DUMP + b"-- b\n"
+    assert "differ from those that it lists: c.sql" in refusal(joined, "incomplete", ["a.sql", "b.sql", "c.sql"])

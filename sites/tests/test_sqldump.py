@@ -115,6 +115,7 @@ def wordpress_tables(prefix):
 def test_the_prefix_is_that_of_the_one_whole_site():
     assert table_prefix([*wordpress_tables("x7_"), "x7_plugin_options"], "wp_", "site.sql") == "x7_"
     assert table_prefix(wordpress_tables("a_") + wordpress_tables("b_"), "b_", "site.sql") == "b_"
+    assert table_prefix([*wordpress_tables("wp_"), "wp_blogs", "wp_2_options", "wp_2_posts", "wp_2_postmeta"], None, "site.sql") == "wp_"
 
 
 @pytest.mark.parametrize(
@@ -122,7 +123,6 @@ def test_the_prefix_is_that_of_the_one_whole_site():
     [
         (["wp_options"], "not a whole WordPress database"),
         (wordpress_tables("a_") + wordpress_tables("b_"), "prefixes a_, b_"),
-        ([*wordpress_tables("wp_"), "wp_blogs", "wp_sitemeta"], "multisite"),
         (wordpress_tables("a'; "), "WordPress does not accept"),
     ],
 )

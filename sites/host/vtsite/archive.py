@@ -1,4 +1,4 @@
-"""Validates and extracts zip and tar archives that users supply.
+"""Validates and extracts the zip, tar and .wpress archives that users supply.
 
 The destination must be a directory that only the caller can write. Symbolic links are created last, so no entry is written through one.
 """
@@ -12,11 +12,14 @@ import tarfile
 import time
 import zipfile
 import zlib
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from enum import Enum
+from functools import partial
 from pathlib import Path
 from typing import IO, Self
 
+from vtsite import wpress
 from vtsite.compression import damaged, decompressed, first_bytes
 from vtsite.errors import StepError
 
@@ -37,6 +40,8 @@ class Limits:
     own_backup: bool = False
     # The backup of a hosting account has links to the rest of its server, and pipes. With this they are reported instead of refused.
     skip_foreign: bool = False
+    # A .wpress archive has a database and needs a conversion, so only an import can use it.
+    wpress: bool = False
 
 
 DEFAULT_LIMITS = Limits()
@@ -52,6 +57,7 @@ class Extracted:
 class Format(Enum):
     ZIP = "zip"
     TAR = "tar"
+    WPRESS = "wpress"
     OTHER = "other"
 
 
@@ -64,9 +70,10 @@ def detect(path: Path, name: str) -> Format:
         return Format.ZIP
     if head[257:262] == b"ustar" or _has_tar_checksum(head):
         return Format.TAR
+    if wpress.starts_archive(head):
+        return Format.WPRESS
     lower = name.lower()
     for matches, description, fix in (
-        (lower.endswith(".wpress") or re.match(rb"(?s)[^\0]+\0+(?<=^.{255})\d+\0", head), "an All-in-One WP Migration archive (.wpress)", _REPACK),
         (lower.endswith(".daf") or head.startswith(b"<A><V>"), "a Duplicator archive (.daf)", "choose the zip format in Duplicator"),
         (head.startswith(b"7z\xbc\xaf"), "a 7-Zip archive", _REPACK),
         (head.startswith(b"Rar!"), "a RAR archive", _REPACK),
@@ -76,6 +83,8 @@ def detect(path: Path, name: str) -> Format:
     ):
         if matches:
             raise StepError("archive_unsupported", f"{name} is {description}, which is not supported", fix=fix)
+    if lower.endswith(".wpress"):
+        raise damaged(name, "it does not start with the header of a .wpress archive")
     return Format.OTHER
 
 
@@ -85,10 +94,13 @@ def extract(path: Path, destination: Path, name: str | None = None, limits: Limi
     kind = detect(path, name)
     if kind is Format.OTHER:
         raise StepError("archive_unsupported", f"{name} is not a zip or tar archive", fix="use zip, or tar with gzip, bzip2, xz, zstd or lz4")
+    if kind is Format.WPRESS and not limits.wpress:
+        message = f"{name} is an All-in-One WP Migration archive (.wpress), which holds a whole site"
+        raise StepError("archive_unsupported", message, fix="import it: vt sites import SITE FILE.wpress")
     destination.mkdir(parents=True, exist_ok=True)
     tree = _Tree(destination.resolve(), name, limits)
     try:
-        (_read_zip if kind is Format.ZIP else _read_tar)(path, tree)
+        {Format.ZIP: _read_zip, Format.TAR: _read_tar, Format.WPRESS: _read_wpress}[kind](path, tree)
         return tree.finish()
     except (FileExistsError, NotADirectoryError, IsADirectoryError) as error:
         raise damaged(name, f"{tree.last_entry!r} is both a file and a directory") from error
@@ -130,19 +142,21 @@ class _Tree:
         if target := self._target(entry):
             self._create_directory(target)
 
-    def file(self, entry: str, source: IO[bytes], size: int, mode: int, modified: float) -> None:
+    def file(self, entry: str, content: Iterable[bytes], size: int, mode: int, modified: float) -> None:
+        """`size` is 0 if it is not known beforehand."""
         if not (target := self._target(entry)):
             return
         self.require_space(size)
         self._create_directory(target.parent)
         target.unlink(missing_ok=True)
         with target.open("xb") as out:
-            shutil.copyfileobj(source, out, _CHUNK)
+            for chunk in content:
+                self.require_space(len(chunk))
+                self._bytes += out.write(chunk)
             os.fchmod(out.fileno(), 0o755 if mode & 0o100 else 0o644)
         if 0 < modified < 1 << 33:
             os.utime(target, (modified, modified))
         self._files += 1
-        self._bytes += size
 
     def hard_link(self, entry: str, original: str) -> None:
         source = self._target(original)
@@ -150,7 +164,7 @@ class _Tree:
             raise self.unsafe(entry, f"is a link to {original!r}, which is not a file in the archive")
         with source.open("rb") as file:
             status = os.fstat(file.fileno())
-            self.file(entry, file, status.st_size, status.st_mode, status.st_mtime)
+            self.file(entry, _chunks(file), status.st_size, status.st_mode, status.st_mtime)
 
     def symbolic_link(self, entry: str, points_to: str) -> None:
         if target := self._target(entry):
@@ -220,6 +234,21 @@ class _Tree:
         return self._root.joinpath(*parts) if parts and not any(_JUNK.fullmatch(part) for part in parts) else None
 
 
+def _chunks(source: IO[bytes]) -> Iterator[bytes]:
+    return iter(partial(source.read, _CHUNK), b"")
+
+
+def _read_wpress(path: Path, tree: _Tree) -> None:
+    tree.directory("wp-content")
+    with decompressed(path, tree.name) as source:
+        for entry in wpress.entries(source, tree.name):
+            beside_content = entry.path in (wpress.PACKAGE, wpress.MULTISITE, wpress.DUMP) or entry.path.startswith("/")
+            tree.file(entry.path if beside_content else f"wp-content/{entry.path}", entry.content, 0, 0o644, entry.modified)
+            # The tree skips some files.
+            for _ in entry.content:
+                pass
+
+
 def _read_zip(path: Path, tree: _Tree) -> None:
     try:
         with zipfile.ZipFile(path) as archive:
@@ -235,7 +264,7 @@ def _read_zip(path: Path, tree: _Tree) -> None:
                     if stat.S_ISLNK(mode):
                         tree.symbolic_link(name, os.fsdecode(source.read(_MAX_LINK_BYTES)))
                     else:
-                        tree.file(name, source, entry.file_size, mode, time.mktime((*entry.date_time, 0, 0, -1)))
+                        tree.file(name, _chunks(source), entry.file_size, mode, time.mktime((*entry.date_time, 0, 0, -1)))
     except NotImplementedError as error:
         message = f"{tree.name} uses a zip feature that is not supported, such as Deflate64: {error}"
         raise StepError("archive_unsupported", message, fix="create the archive with `tar -czf` or `zip -r`") from error
@@ -302,6 +331,6 @@ def _read_tar_entry(archive: tarfile.TarFile, entry: tarfile.TarInfo, tree: _Tre
     elif entry.islnk():
         tree.hard_link(entry.name, entry.linkname)
     elif entry.isreg() and (content := archive.extractfile(entry)):
-        tree.file(entry.name, content, entry.size, entry.mode, entry.mtime)
+        tree.file(entry.name, _chunks(content), entry.size, entry.mode, entry.mtime)
     else:
         tree.special_file(entry.name)

@@ -6,7 +6,7 @@ unless it is free of links.
 
 import os
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -38,7 +38,7 @@ class Arranged:
     htaccess_files: list[str]
 
 
-def arrange(source: Source, upload_path: str, target: Path, warn: Warn) -> Arranged:
+def arrange(source: Source, upload_path: str, target: Path, warn: Warn, already_moved: Mapping[str, str] | None = None) -> Arranged:
     """Moves the site to `target`, beside the extracted tree. `upload_path` is the site's setting for the place of its uploads."""
     top, content = source.content.parent, source.content
     for dump in source.dumps:
@@ -49,7 +49,7 @@ def arrange(source: Source, upload_path: str, target: Path, warn: Warn) -> Arran
         source.htaccess.resolve().replace(top / ".htaccess")
     for path in [path for path in _walk(top) if path.name == ".htaccess"]:
         _complete_rules(path, source.tree)
-    moved = _gather_uploads(source, upload_path, warn)
+    moved = {**(already_moved or {}), **_gather_uploads(source, upload_path, warn)}
     if content.name != "wp-content" and top != source.tree and source.config_file:
         moved[content.name] = "wp-content"
     _move_site(source, target)

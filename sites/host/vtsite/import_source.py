@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from vtsite import archive, custom_config, export, old_config, sqldump
+from vtsite import archive, custom_config, export, import_duplicator, old_config, sqldump
 from vtsite.compression import first_bytes
 from vtsite.errors import StepError
 from vtsite.old_config import OldConfig
@@ -18,7 +18,7 @@ _DUMP_NAME = re.compile(r".*(\.(sql|mysql|dump)(\.(gz|bz2|xz|zst|lz4))?|-db(\.gz
 _ARCHIVE_NAME = re.compile(r".*\.(zip|tar|tgz|tbz2?|txz|tzst|tar\.\w+|wpress|daf)", re.I)
 _CONTENT_PARTS = ("plugins", "themes", "uploads")
 _CODE_DIRECTORIES = ("plugins", "themes", "mu-plugins", "wp-admin", "wp-includes", "vendor", "node_modules")
-_LIMITS = archive.Limits(skip_foreign=True)
+_LIMITS = archive.Limits(skip_foreign=True, wpress=True)
 # Duplicator moves wp-config.php and .htaccess out of the way of its installer.
 _DUPLICATOR_ORIGINALS = ("dup-installer/original_files_*", "dup-installer/dup_descriptors_*/orig_files")
 _CONFIG = ("wp-config.php", "dup-wp-config-arc__*.txt", *(f"{place}/source_site_wpconfig" for place in _DUPLICATOR_ORIGINALS))
@@ -53,10 +53,6 @@ class Source:
     skipped: tuple[str, ...]
 
 
-def multisite_refusal() -> StepError:
-    return StepError("multisite_unsupported", "this is a WordPress multisite network, which is not supported", "export one site as a single site")
-
-
 def unpack(uploads: Sequence[Upload], directory: Path, limits: archive.Limits = _LIMITS) -> Source:
     """Extracts the uploads into an empty directory that only the caller can write, and locates the site."""
     skipped: list[str] = []
@@ -86,10 +82,9 @@ def _describe(tree: Path, content: Path, separate_dumps: Sequence[Upload], skipp
     # WordPress also looks one level above the web root.
     config_file = _first_file(top, _CONFIG, tree) or _first_file(top.parent, _CONFIG[:1], tree)
     config = old_config.read(config_file, tree) if config_file else OldConfig()
-    if config.multisite:
-        raise multisite_refusal()
     places = (top, *(_subdirectories(top) if top != tree and (top / "wp-config.php").is_file() else ()))
     core = next((place for place in places if _is_file(place / "wp-includes/version.php")), None)
+    import_duplicator.join_dumps(top)
     dumps = _find_dumps(tree)
     return Source(
         tree=tree,

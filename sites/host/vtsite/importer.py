@@ -16,13 +16,17 @@ from vtsite import (
     environment,
     htaccess,
     import_files,
+    import_network,
     import_source,
+    import_wpress,
     legacy_charset,
+    network,
     process,
     releases,
     rewrite_tables,
     scratch,
     sqldump,
+    updates,
 )
 from vtsite.credentials import SALTS
 from vtsite.database import execute, quote
@@ -65,8 +69,6 @@ def table_prefix(tables: Sequence[str], configured: str | None, dump_name: str) 
         raise sqldump.invalid(dump_name, f"holds several WordPress sites, with the prefixes {', '.join(complete)}", fix)
     prefix = configured if configured in complete else complete[0]
     assert prefix is not None
-    if f"{prefix}blogs" in tables and f"{prefix}sitemeta" in tables:
-        raise import_source.multisite_refusal()
     if not re.fullmatch(r"\w*", prefix, re.A):
         raise sqldump.invalid(dump_name, f"has the table prefix {prefix!r}, which WordPress does not accept")
     return prefix
@@ -77,29 +79,39 @@ def _prepare(ctx: Context, params: Import, stage: content.Stage) -> None:
     ctx.log(f"extracting {', '.join(params.file_names)}")
     source = import_source.unpack(uploads, stage.private_directory() / "import")
     ctx.log(f"found {'a web root' if source.web_root else 'wp-content'} and the SQL dump {source.dump.name}")
-    stage.load_database(source.dump.path, source.dump.name)
+    export, converted = import_wpress.take(source, stage.warn), source.tree.with_name("converted.sql")
+    stage.load_database(export.convert_dump(converted, stage.warn) if export else source.dump.path, source.dump.name)
+    converted.unlink(missing_ok=True)
     with scratch.connect(ctx.env) as connection:
         prefix = table_prefix(scratch.tables(connection), source.config.table_prefix, source.dump.name)
         query = f"SELECT option_name, option_value FROM {quote(prefix + 'options')} WHERE option_name IN ('home', 'siteurl', 'upload_path')"
         options = {str(name): str(value) for name, value in execute(connection, query)}
+        charset = (export and export.charset) or source.config.charset or legacy_charset.detect(connection, prefix, stage.warn)
+        # utf8 is MariaDB's three-byte subset, for which WordPress itself substitutes utf8mb4.
+        charset = "utf8mb4" if charset.startswith("utf8") else charset
+        if export:
+            export.activate_extensions(connection, prefix, charset)
+        network_url = import_network.prepare(connection, prefix, source, stage.warn)
     upload_path = source.config.strings.get("UPLOADS", options.pop("upload_path", ""))
     if not options:
         raise sqldump.invalid(source.dump.name, f"has no site address in {prefix}options; it may hold only the structure of the tables")
-    site = import_files.arrange(source, upload_path, source.tree.with_name("web-root"), stage.warn)
-    old_urls = [url.rstrip("/") for url in (*options.values(), source.config.home, *params.old_urls) if url and _is_url(url)]
-    _prepare_database(ctx.env, stage, source, site, prefix, old_urls)
+    site = import_files.arrange(source, upload_path, source.tree.with_name("web-root"), stage.warn, export.moved if export else None)
+    stated = (*options.values(), source.config.home, network_url, *(export.urls if export else ()), *params.old_urls)
+    old_urls = [url.rstrip("/") for url in stated if url and _is_url(url)]
+    _prepare_database(ctx.env, stage, source, site, prefix, charset, old_urls)
     _prepare_constants(ctx, stage, source)
     _prepare_files(ctx, stage, source, site)
+    if export and not source.web_root:
+        _compare_core(ctx.env, stage, export.wordpress_version)
 
 
-def _prepare_database(env: Env, stage: content.Stage, source: Source, site: Arranged, prefix: str, old_urls: list[str]) -> None:
+def _prepare_database(env: Env, stage: content.Stage, source: Source, site: Arranged, prefix: str, charset: str, old_urls: list[str]) -> None:
     with scratch.connect(env) as connection:
-        execute(connection, f"UPDATE {quote(prefix + 'options')} SET option_value = '' WHERE option_name = 'upload_path'")
-        if missing := _missing_uploads(connection, prefix, site.web_root / _UPLOADS):
-            stage.warn(missing)
-        charset = source.config.charset or legacy_charset.detect(connection, prefix, stage.warn)
-        # utf8 is MariaDB's three-byte subset, for which WordPress itself substitutes utf8mb4.
-        charset = "utf8mb4" if charset.startswith("utf8") else charset
+        subsites = {blog.table_prefix: f"sites/{blog.id}/" for blog in network.blogs(connection, prefix)[1:] if blog.table_prefix}
+        for own, directory in ({prefix: ""} | subsites).items():
+            execute(connection, f"UPDATE {quote(own + 'options')} SET option_value = '' WHERE option_name = 'upload_path'")
+            if missing := _missing_uploads(connection, own, site.web_root / _UPLOADS, directory):
+                stage.warn(missing)
         for old, new in site.moved.items():
             if new.startswith("wp-content"):
                 rewriter = UrlRewriter([f"{url}/{old}" for url in old_urls], f"{env.url.rstrip('/')}/{new}")
@@ -137,13 +149,14 @@ def _is_url(text: str) -> bool:
     return True
 
 
-def _missing_uploads(connection: "pymysql.Connection[Any]", prefix: str, uploads: Path) -> str | None:
+def _missing_uploads(connection: "pymysql.Connection[Any]", prefix: str, uploads: Path, directory: str) -> str | None:
     query = f"SELECT meta_id, meta_value FROM {quote(prefix + 'postmeta')} WHERE meta_key = '_wp_attached_file' AND meta_id > %s ORDER BY 1 LIMIT %s"
     count, after = 0, 0
     examples: list[str] = []
     while rows := execute(connection, query, (after, _BATCH_ROWS)):
         after = rows[-1][0]
-        names = [str(name).rpartition("wp-content/uploads/")[2].lstrip("/") for _, name in rows if name and "://" not in str(name)]
+        stored = (str(name) for _, name in rows if name and "://" not in str(name))
+        names = [directory + name.rpartition(_UPLOADS + directory)[2].lstrip("/") for name in stored]
         missing = [name for name in names if ".." in name.split("/") or not os.path.exists(uploads / name)]
         count += len(missing)
         examples = (examples + missing)[:_MAX_NAMED_FILES]
@@ -159,6 +172,14 @@ def _prepare_files(ctx: Context, stage: content.Stage, source: Source, site: Arr
     paths = {name: uploads / name.removeprefix(_UPLOADS) if name.startswith(_UPLOADS) else release / name for name in site.htaccess_files}
     for problem in htaccess.problems(ctx.env, paths):
         stage.warn(problem)
+
+
+def _compare_core(env: Env, stage: content.Stage, exported: str) -> None:
+    text = process.run(["head", "--bytes=8192", Layout(env).current / "wp-includes/version.php"], Layout(env).user, check=False).stdout
+    own = re.search(r"\$wp_version = '([\w.-]{1,20})'", text)
+    if own and re.fullmatch(r"[\w.-]{1,20}", exported) and updates.version_key(exported) > updates.version_key(own[1]):
+        fix = f"update it: vt sites updates apply {env.label} --core --wait"
+        stage.warn(f"the site had WordPress {exported}, but gets the {own[1]} of {env.label}; {fix}")
 
 
 def _copy_core(env: Env, release: Path) -> None:

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from vtsite import dotenv, php_source
+from vtsite import dotenv, network, php_source
 from vtsite.credentials import SALTS
 from vtsite.errors import StepError
 from vtsite.php_source import Statement
@@ -16,11 +16,11 @@ MAX_FILE_BYTES = 1 << 20
 MAX_FILES = 10
 
 # vt sets these on every site, so their loss is not worth a warning.
-_STANDARD = re.compile(r"DB_(NAME|USER|PASSWORD|HOST|CHARSET|COLLATE)|ABSPATH|WP_(HOME|SITEURL)")
+_STANDARD = re.compile(r"DB_(NAME|USER|PASSWORD|HOST|CHARSET|COLLATE)|ABSPATH|WP_(HOME|SITEURL)|" + "|".join(network.CONSTANTS))
 _OF_THE_HOST = re.compile(
     r"(VT|DB|FS|FTP|MYSQL|WP_REDIS|WP_PROXY|WPE|PWP)_\w+|(WP_CONTENT|CONTENT|WP_PLUGIN|WPMU_PLUGIN|WP_TEMP|WP_LANG)_(DIR|URL)|UPLOADS|PLUGINDIR"
     r"|WP_CACHE|WPCACHEHOME|(DISABLE|ALTERNATE)_WP_CRON|DISALLOW_FILE_MODS|WP_ENVIRONMENT_TYPE|WP_HTTP_BLOCK_EXTERNAL|WP_ACCESSIBLE_HOSTS"
-    r"|COOKIE_DOMAIN|\w*COOKIE_?PATH|FORCE_SSL_\w+|WP_(MAX_)?MEMORY_LIMIT|RELOCATE|SUNRISE|WP_ALLOW_REPAIR"
+    r"|COOKIE_DOMAIN|\w*COOKIE_?PATH|FORCE_SSL_\w+|WP_(MAX_)?MEMORY_LIMIT|RELOCATE|SUNRISE|NOBLOGREDIRECT|WP_ALLOW_REPAIR"
 )
 _HOST_PATH = re.compile(r"""['"](/(home\d*|homepages|var|srv|usr|opt|etc|tmp|mnt|nas|www|data|bitnami)/|[A-Z]:[\\/])""")
 _PLAIN_TOKEN = re.compile(r"true|false|null|array|serialize|json_encode|\d[\w.]*|=>|[-+*/|&~.,()\[\]]", re.I | re.A)
@@ -48,10 +48,6 @@ class OldConfig:
         return self.strings.get("WP_HOME")
 
     @property
-    def multisite(self) -> bool:
-        return (self.definitions.get("MULTISITE") or "").lower() in ("true", "1")
-
-    @property
     def salts(self) -> dict[str, str]:
         return {name: self.strings[name] for name in SALTS if name in self.strings}
 
@@ -68,6 +64,11 @@ class OldConfig:
     @property
     def computed(self) -> list[str]:
         return [name for name, value in self._own().items() if value is None and not _OF_THE_HOST.fullmatch(name)]
+
+    def flag(self, name: str) -> bool | None:
+        """None if the value depends on code."""
+        value = self.definitions.get(name, "false")
+        return None if value is None else value.lower() not in ("false", "0", "null", "''", "'0'")
 
     def _own(self) -> dict[str, str | None]:
         return {name: value for name, value in self.definitions.items() if name not in SALTS and not _STANDARD.fullmatch(name)}

@@ -192,7 +192,7 @@ export function Import({ env }: EnvProps) {
     <JobAction
       label="Import"
       title={`Import into ${label}`}
-      description="Replaces the files and the database with those of another site, and rewrites its URLs."
+      description="Replaces the files and the database with those of another site or multisite network, and rewrites its URLs. Accepts zip, tar and .wpress archives; add wp-config.php if they lack it."
       disabled={notInstalled(env)}
       confirm={label}
       fields={{

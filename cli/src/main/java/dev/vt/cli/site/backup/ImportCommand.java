@@ -30,7 +30,7 @@ final class ImportCommand extends VtCommand {
             arity = "1..*",
             paramLabel = "FILE",
             description =
-                    "A zip or tar of wp-content or a web root, with an SQL dump inside or beside it; or the files of an UpdraftPlus backup")
+                    "A zip or tar of wp-content or a web root, with an SQL dump inside or beside it; a .wpress archive; or the files of an UpdraftPlus backup. Add wp-config.php if they lack it")
     private List<Path> files;
 
     @Option(
