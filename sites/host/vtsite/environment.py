@@ -17,6 +17,7 @@ from vtsite import (
     object_cache,
     outbound,
     page_cache,
+    php_versions,
     process,
     render,
     services,
@@ -26,10 +27,20 @@ from vtsite.model import Env
 from vtsite.render import Spec
 
 UNITS = Path("/etc/systemd/system")
+# How long the pools of the previous PHP version remain for the requests that nginx accepted before a switch.
+MAX_DRAIN_SECONDS = 120
 
 
 def configure(env: Env, table_prefix: str | None = None, charset: str | None = None) -> bool:
-    """Converges the host to `env`, and returns whether anything differed. The table prefix and character set default to their last values."""
+    """Converges the host to `env`, and returns whether anything differed. The table prefix and character set default to their last values.
+
+    An environment that has a release retains its PHP version; php_switch.py changes that.
+    """
+    render.validate(Spec(env))
+    if not Layout(env).current.is_symlink():
+        files.directory(Layout(env).state)
+        php_versions.record(env)
+    env = php_versions.in_use(env)
     layout = Layout(env)
     previous = saved(env.id)
     defaults = previous or Spec(env)
@@ -43,7 +54,6 @@ def configure(env: Env, table_prefix: str | None = None, charset: str | None = N
     _create_directories(layout)
     database.ensure(env)
     spec = replace(spec, network=network.of(env, spec.table_prefix))
-    ipv6 = Path("/proc/net/if_inet6").exists()
     if env.object_cache:
         object_cache.enable(env)
     changes = [
@@ -53,10 +63,12 @@ def configure(env: Env, table_prefix: str | None = None, charset: str | None = N
         files.write(layout.wp_config, render.wp_config(spec, secrets), 0o640, group=layout.user),
         files.write(layout.authorized_keys, "".join(f"{key}\n" for key in env.ssh_keys), 0o644),
         files.write(layout.htpasswd, _htpasswd(secrets.basic_auth_password), 0o640, group=NGINX_USER),
-        services.fpm().install(layout.user, render.fpm_pool(env)),
-        services.nginx().install(layout.user, render.nginx(env, layout.bypass_token, certificates.of(env), ipv6, spec.network)),
+        _install_pools(env),
+        _install_server_block(env, spec.network),
         _configure_cron(env, env.cron, spec.network),
     ]
+    _link_php(env)
+    _remove_pools(env, keep=env.php.version or services.default_php_version())
     if defaults.env.object_cache and not env.object_cache:
         object_cache.disable(env)
     if any(changes):
@@ -64,6 +76,13 @@ def configure(env: Env, table_prefix: str | None = None, charset: str | None = N
         page_cache.purge(env)
     files.save(layout.state / "spec.json", spec)
     return any(changes)
+
+
+def start_php_trial(env: Env) -> None:
+    """Sends health checks to the PHP version that `env` names, until the next `configure`. Visitors stay on the version in use."""
+    candidate = php_versions.normalized(env)
+    _install_pools(candidate)
+    _install_server_block(php_versions.in_use(env), (saved(env.id) or Spec(env)).network, Layout(candidate).fpm_socket)
 
 
 def saved(env_id: str) -> Spec | None:
@@ -83,8 +102,8 @@ def remove(env: Env) -> None:
     layout = Layout(env)
     services.nginx().install(layout.user, None)
     _configure_cron(env, False)
-    services.fpm().install(layout.user, None)
-    for path in (layout.authorized_keys, layout.htpasswd, layout.fpm_socket, layout.fpm_status_socket, layout.htaccess_socket):
+    _remove_pools(env)
+    for path in (layout.authorized_keys, layout.htpasswd, *layout.fpm_socket.parent.glob(f"{layout.user}*.sock")):
         path.unlink(missing_ok=True)
     if _user_exists(layout.user):
         # Signal -1 reaches every process of the sending user: SSH sessions and whatever the site has started.
@@ -101,6 +120,41 @@ def remove(env: Env) -> None:
         with files.lock("users"):
             process.run(["userdel", "--force", layout.user])
     files.remove_tree(layout.state)
+
+
+def _install_pools(env: Env) -> bool:
+    if env.php.version:
+        php_versions.ensure(env.php.version)
+    return services.fpm(env.php.version).install(Layout(env).user, render.fpm_pool(env))
+
+
+def _remove_pools(env: Env, keep: str | None = None) -> None:
+    for version in php_versions.with_pools(env):
+        if version == keep:
+            continue
+        if keep:
+            services.await_old_nginx_workers(min(env.php.max_execution_seconds, MAX_DRAIN_SECONDS))
+        if php_versions.is_installed(version):
+            services.fpm(version).install(Layout(env).user, None)
+        else:
+            (services.fpm(version).directory / f"{Layout(env).user}.conf").unlink()
+
+
+def _install_server_block(env: Env, multisite: network.Network | None, trial_socket: Path | None = None) -> bool:
+    layout, ipv6 = Layout(env), Path("/proc/net/if_inet6").exists()
+    return services.nginx().install(layout.user, render.nginx(env, layout.bypass_token, certificates.of(env), ipv6, multisite, trial_socket))
+
+
+def _link_php(env: Env) -> None:
+    """Makes `php`, and so `wp`, the environment's version in SSH sessions."""
+    layout = Layout(env)
+    if env.php.version is None:
+        (layout.bin / "php").unlink(missing_ok=True)
+        return
+    files.link(files.directory(layout.bin, 0o755) / "php", php_versions.program(env))
+    # A login shell reads the first file, and `ssh HOST COMMAND` the second.
+    script = 'for file in ~/.profile ~/.bashrc; do grep -qsxF "$1" "$file" || printf "\\n%s\\n" "$1" >>"$file"; done'
+    process.run(["sh", "-c", script, "sh", f"PATH={layout.bin}:$PATH"], layout.user, timeout=30, check=False)
 
 
 def _user_exists(name: str) -> bool:

@@ -6,7 +6,7 @@ with any change to a template that existing environments must receive.
 
 import os
 
-from vtsite import environment, files, htaccess, process_privacy, proxies, services
+from vtsite import environment, files, htaccess, php_versions, process_privacy, proxies, services
 from vtsite.errors import StepError
 from vtsite.layout import CONFIG, PACKAGE, Layout
 from vtsite.model import Env
@@ -19,8 +19,11 @@ def update(ctx: Context) -> None:
     revision, failures = (PACKAGE / "revision").read_text(), []
     if files.read(CONFIG / "revision") != revision:
         # PHP caches where the link to this package leads, and the new configuration relies on the new PHP code.
-        with files.lock(services.fpm().unit):
-            services.fpm().reload()
+        for version in {None, *(php_versions.in_use(spec.env).php.version for spec in environment.all_saved())}:
+            if version is None or php_versions.is_installed(version):
+                with files.lock(services.fpm(version).unit):
+                    services.fpm(version).reload()
+        php_versions.pin_default()
     for env in (spec.env for spec in environment.all_saved()):
         # Without a server block, the environment is partly created or partly deleted.
         if not (services.nginx().directory / f"{Layout(env).user}.conf").exists():

@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping
 from pathlib import Path
 
-from vtsite import process
+from vtsite import php_versions, process
 from vtsite.layout import PACKAGE, Layout
 from vtsite.model import Env
 
@@ -12,5 +12,6 @@ from vtsite.model import Env
 def problems(env: Env, files: Mapping[str, Path]) -> list[str]:
     """Returns one message for each file that has any. `files` has the paths by their names in messages."""
     paths = b"".join(bytes(path) + b"\0" for path in files.values())
-    report = json.loads(process.run(["php", PACKAGE / "php/htaccess/report.php"], Layout(env).user, paths, timeout=120).stdout)
+    argv = [php_versions.program(env), str(PACKAGE / "php/htaccess/report.php")]
+    report = json.loads(process.run(argv, Layout(env).user, paths, timeout=120).stdout)
     return [f"{name}: {'; '.join(found)}" for name, found in zip(files, report, strict=True) if found]

@@ -11,6 +11,7 @@
         uploads/               user
         persistent/            user; other directories that the releases share
       logs/                    root; readable by the user, who can also write php.log
+      bin/php                  root; link to the environment's PHP version, if that is not the host's default
       home/, tmp/              user
 
 The site's PHP code controls everything inside a directory that the user owns. Root must not follow links there, so work on those
@@ -62,6 +63,7 @@ class Layout:
         self.persistent = self.shared / "persistent"
         self.wp_config = self.shared / "wp-config.php"
         self.custom_config = self.shared / "wp-config-custom.php"
+        self.bin = self.root / "bin"
         self.home = self.root / "home"
         self.tmp = self.root / "tmp"
         self.logs = self.root / "logs"
@@ -74,10 +76,13 @@ class Layout:
         # The account that the installation created, with its initial password.
         self.administrator = self.state / "administrator.json"
         self.page_cache = PAGE_CACHES / self.user
-        self.fpm_socket = Path(f"/run/php/{self.user}.sock")
+        self.php_version = self.state / "php-version"
+        # The pools of two versions run side by side during a switch. For the sockets in use, pass php_versions.in_use(env).
+        sockets = f"/run/php/{self.user}" + (f"-{checked_name(env.php.version)}" if env.php.version else "")
+        self.fpm_socket = Path(f"{sockets}.sock")
         # Answers FastCGI requests for /status even when every worker is busy.
-        self.fpm_status_socket = Path(f"/run/php/{self.user}-status.sock")
-        self.htaccess_socket = Path(f"/run/php/{self.user}-htaccess.sock")
+        self.fpm_status_socket = Path(f"{sockets}-status.sock")
+        self.htaccess_socket = Path(f"{sockets}-htaccess.sock")
         self.htaccess_cache = PAGE_CACHES / f"{self.user}-htaccess"
         self.cron_service = f"vt-cron-{self.user}.service"
         self.cron_timer = f"vt-cron-{self.user}.timer"

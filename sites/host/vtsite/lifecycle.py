@@ -3,7 +3,7 @@
 import secrets
 from dataclasses import dataclass
 
-from vtsite import caches, custom_config, database, environment, files, health, network, persistent, releases, url_change, wordpress
+from vtsite import caches, custom_config, database, environment, files, health, network, persistent, php_switch, releases, url_change, wordpress
 from vtsite.credentials import Account
 from vtsite.errors import StepError
 from vtsite.layout import Layout
@@ -38,6 +38,7 @@ def configure(ctx: Context) -> None:
     ctx.changed = environment.configure(ctx.env)
     if not Layout(ctx.env).pause_flag.exists():
         persistent.sync(ctx.env)
+    ctx.changed |= php_switch.switch(ctx)
     ctx.log(f"configured {ctx.env.label} at {ctx.env.url}" if ctx.changed else "the configuration is up to date")
     if (spec := environment.saved(ctx.env.id)) and spec.network:
         _describe_network(ctx, spec.table_prefix, spec.network)

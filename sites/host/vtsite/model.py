@@ -43,6 +43,31 @@ class PhpLimits:
     upload_mb: int = 64
     max_execution_seconds: int = 60
     workers: int = 5
+    # None means the host's default. See php_versions.py for the version that the environment runs.
+    version: str | None = None
+
+
+@dataclass(frozen=True)
+class Redirect:
+    path: str
+    to: str
+    status: int = 301
+
+
+@dataclass(frozen=True)
+class Header:
+    name: str
+    value: str
+
+
+@dataclass(frozen=True)
+class Rules:
+    redirects: tuple[Redirect, ...] = ()
+    denied_paths: tuple[str, ...] = ()
+    headers: tuple[Header, ...] = ()
+    uncached_paths: tuple[str, ...] = ()
+    uncached_cookies: tuple[str, ...] = ()
+    uncached_parameters: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -65,6 +90,7 @@ class Env:
     ssh_keys: tuple[str, ...] = ()
     health_paths: tuple[str, ...] = ()
     persistent_dirs: tuple[str, ...] = ()
+    rules: Rules = Rules()
 
     @property
     def blocks_scheduled_jobs(self) -> bool:

@@ -1,4 +1,4 @@
-"""Frees the opcode cache, which all pools share, from deleted releases.
+"""Frees the opcode cache, which all pools of a PHP version share, from deleted releases.
 
 PHP never evicts a script. It empties a full cache only if enough entries are invalid, so without this, caching would stop after some deploys.
 """
@@ -7,6 +7,7 @@ import socket
 import struct
 from contextlib import suppress
 
+from vtsite import php_versions
 from vtsite.layout import INSTALLED_PACKAGE, Layout
 from vtsite.model import Env
 
@@ -20,7 +21,7 @@ _RESPONDER = struct.pack("!HB5x", 1, 0)
 
 def forget(env: Env, release_id: str) -> None:
     """Sends one FastCGI request. Does nothing if PHP-FPM does not answer: a stopped one has no cache."""
-    layout = Layout(env)
+    layout = Layout(php_versions.in_use(env))
     params = {"REQUEST_METHOD": "GET", "SCRIPT_FILENAME": str(SCRIPT), "DOCUMENT_ROOT": "/", "VT_RELEASE": f"{layout.release(release_id)}/"}
     pairs = b"".join(struct.pack("!II", len(name) | 1 << 31, len(value) | 1 << 31) + (name + value).encode() for name, value in params.items())
     records = ((_BEGIN_REQUEST, _RESPONDER), (_PARAMS, pairs), (_PARAMS, b""), (_STDIN, b""))

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 
 import jinja2
 
-from vtsite import migration_tools, outbound, php_source
+from vtsite import migration_tools, outbound, php_source, rules
 from vtsite.credentials import Credentials
 from vtsite.errors import StepError
 from vtsite.layout import INSTALLED_PACKAGE, PACKAGE, Layout
@@ -35,12 +35,14 @@ def validate(spec: Spec) -> None:
         ("URL", spec.env.url, rf"https?://{_HOSTNAME}(:[0-9]+)?/?"),
         ("table prefix", spec.table_prefix, r"[A-Za-z0-9_]{0,64}"),
         ("character set", spec.charset, r"[a-z0-9]+"),
+        ("PHP version", spec.env.php.version or "0.0", r"[0-9]{1,2}\.[0-9]{1,2}"),
         *(("host name", hostname.name, _HOSTNAME) for hostname in spec.env.hostnames),
         *(("SSH key", key, r"(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/=]+( [^\r\n]*)?") for key in spec.env.ssh_keys),
     ]
     for name, value, pattern in checks:
         if not re.fullmatch(pattern, value):
             raise StepError("invalid_request", f"{value!r} is not a valid {name}")
+    rules.validate(spec.env.rules)
 
 
 def hostnames(env: Env) -> list[Hostname]:
@@ -50,10 +52,12 @@ def hostnames(env: Env) -> list[Hostname]:
     return [own, *(hostname for hostname in env.hostnames if hostname.name != own.name)]
 
 
-def nginx(env: Env, bypass_token: str, certificates: Mapping[str, Path], ipv6: bool, network: Network | None = None) -> str:
-    """`certificates` has certbot's directory for each host name that is served over HTTPS."""
-    values = {"hostnames": hostnames(env), "migration_files": migration_tools.PATTERN, "network": network}
-    return _render("nginx.conf", env, bypass_token=bypass_token, certificates=certificates, ipv6=ipv6, **values)
+def nginx(
+    env: Env, bypass_token: str, certificates: Mapping[str, Path], ipv6: bool, network: Network | None = None, trial_socket: Path | None = None
+) -> str:
+    """`certificates` has certbot's directory for each host name that is served over HTTPS. `trial_socket` gets the health checks."""
+    values = {"hostnames": hostnames(env), "migration_files": migration_tools.PATTERN, "network": network, "rules": rules.for_nginx(env)}
+    return _render("nginx.conf", env, bypass_token=bypass_token, certificates=certificates, ipv6=ipv6, trial_socket=trial_socket, **values)
 
 
 def fpm_pool(env: Env) -> str:
@@ -62,7 +66,8 @@ def fpm_pool(env: Env) -> str:
 
 def wp_config(spec: Spec, credentials: Credentials) -> str:
     ports = outbound.ALLOWED_SOURCE_PORTS
-    return _render("wp-config.php", spec.env, spec=spec, credentials=credentials, allowed_ports=ports, literal=php_source.literal)
+    denied = [rules.path_pattern(path) for path in spec.env.rules.denied_paths]
+    return _render("wp-config.php", spec.env, spec=spec, credentials=credentials, allowed_ports=ports, denied=denied, literal=php_source.literal)
 
 
 def cron_service(env: Env, network: Network | None = None) -> str:

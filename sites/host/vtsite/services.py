@@ -11,6 +11,7 @@ from vtsite.layout import RUNTIME
 
 # Longer than PHP-FPM's process_control_timeout, for which a reload waits for running requests.
 RELOAD_TIMEOUT_SECONDS = 120
+PHP_CONFIG = Path("/etc/php")
 
 
 @dataclass(frozen=True)
@@ -20,10 +21,11 @@ class Service:
     test_command: tuple[str, ...]
     # Called before a reload. Returns a function that reports whether the reload has taken effect.
     watch_reload: Callable[[], Callable[[], bool]]
+    suffix: str = ".conf"
 
     def install(self, name: str, content: str | None) -> bool:
         """Writes a configuration file, or deletes it for None, and reloads gracefully. Restores the previous file if the service rejects it."""
-        path = self.directory / f"{name}.conf"
+        path = self.directory / f"{name}{self.suffix}"
         with files.lock(self.unit):
             # Remains if the step is interrupted between the write and the reload.
             pending = RUNTIME / f"{self.unit}.reload-pending"
@@ -60,8 +62,8 @@ def nginx() -> Service:
     return Service("nginx", Path("/etc/nginx/conf.d"), ("nginx", "-t", "-q"), watch)
 
 
-def fpm() -> Service:
-    version = php_version()
+def fpm(version: str | None = None) -> Service:
+    version = version or default_php_version()
     pid_file = Path(f"/run/php/php{version}-fpm.pid")
 
     def written_at() -> int | None:
@@ -75,11 +77,18 @@ def fpm() -> Service:
         before = written_at()
         return lambda: written_at() not in (before, None)
 
-    return Service(f"php{version}-fpm", Path(f"/etc/php/{version}/fpm/pool.d"), (f"php-fpm{version}", "--test"), watch)
+    return Service(f"php{version}-fpm", PHP_CONFIG / version / "fpm/pool.d", (f"php-fpm{version}", "--test"), watch)
 
 
-def php_version() -> str:
+def default_php_version() -> str:
     return Path("/usr/bin/php").resolve().name.removeprefix("php")
+
+
+def await_old_nginx_workers(seconds: float) -> None:
+    """After a reload they complete their requests with the previous configuration. A long download may outlast the wait."""
+    deadline, old = time.monotonic() + seconds, _nginx_workers("is shutting down")
+    while old & _nginx_workers("is shutting down") and time.monotonic() < deadline:
+        time.sleep(0.2)
 
 
 def _replace(path: Path, content: str | None) -> None:
@@ -91,7 +100,11 @@ def _replace(path: Path, content: str | None) -> None:
 
 def _accepting_nginx_workers() -> set[str]:
     """A worker changes its title when it stops accepting connections."""
+    return _nginx_workers("*$")
+
+
+def _nginx_workers(state: str) -> set[str]:
     master = (files.read(Path("/run/nginx.pid")) or "").strip()
     if not master:
         return set()
-    return set(process.run(["pgrep", "--parent", master, "--full", "^nginx: worker process *$"], check=False).stdout.split())
+    return set(process.run(["pgrep", "--parent", master, "--full", f"^nginx: worker process {state}"], check=False).stdout.split())

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from vtsite import downloads, process
+from vtsite import downloads, php_versions, process
 from vtsite.errors import StepError
 from vtsite.layout import PACKAGE, Layout, checked_name
 from vtsite.model import Env, Settings, to_json
@@ -63,7 +63,7 @@ def php_settings(env: Env) -> dict[str, str]:
 def php(env: Env) -> list[str]:
     """The command line of the PHP CLI. Maintenance commands need more memory than a small site's requests."""
     settings = php_settings(env) | {"memory_limit": f"{max(env.php.memory_mb, 256)}M"}
-    return ["php", *(f"-d{name}={value}" for name, value in settings.items())]
+    return [php_versions.program(env), *(f"-d{name}={value}" for name, value in settings.items())]
 
 
 def latest_version(settings: Settings) -> str:

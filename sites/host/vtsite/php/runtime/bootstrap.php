@@ -50,6 +50,11 @@ if (VT_PAGE_CACHE && !VT_REHEARSAL) {
     }
 }
 
+if (defined('VT_DENIED_PATHS') && ($_SERVER['VT_BYPASS'] ?? '') === '0') {
+    require __DIR__ . '/DeniedPaths.php';
+    (new Vt\DeniedPaths(VT_DENIED_PATHS))->register();
+}
+
 if (isset($_SERVER['VT_LOGIN'])) {
     require __DIR__ . '/MagicLogin.php';
     add_action('init', (new Vt\MagicLogin(VT_LOGIN_TOKENS))->handle(...), PHP_INT_MIN);
