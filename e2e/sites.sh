@@ -29,6 +29,7 @@ all_steps() {
     launch promote_settings late_rollback no_lost_order \
     backup_and_restore import bad_imports wpress multisite \
     agency_import private_content inert_copy recovery trusted_proxy \
+    rules php_version \
     cancel_and_reset server_crash unreachable_host \
     delete
 }

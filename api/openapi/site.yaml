@@ -34,6 +34,7 @@ paths:
                 admin_user: { type: string, maxLength: 60, pattern: "^[A-Za-z0-9_][A-Za-z0-9_.@-]*$", description: The default is admin. }
                 admin_email: { type: string, maxLength: 100, pattern: "^[^@\\s]+@[^@\\s]+\\.[^@\\s]+$", description: The default is the address of the user who creates the site. }
                 wordpress_version: { type: string, maxLength: 20, pattern: "^\\d+\\.\\d+(\\.\\d+)?$", description: The default is the latest release. }
+                php_version: { type: string, maxLength: 5, pattern: "^[0-9]{1,2}\\.[0-9]{1,2}$", description: "The default is the host's." }
               required: [name]
       responses:
         "200": { $ref: "#/components/responses/SiteMutation" }

@@ -90,6 +90,85 @@ paths:
                   maxItems: 20
                   items: { type: string, maxLength: 200 }
                   description: "Directories of the web root that all releases share, in addition to the uploads and the defaults."
+                php_version: { type: [string, "null"], maxLength: 5, pattern: "^[0-9]{1,2}\\.[0-9]{1,2}$", description: "One of the versions that the host offers, such as 8.4. Absent for the host's default." }
+                rules: { oneOf: [{ $ref: "#/components/schemas/SiteRules" }, { type: "null" }] }
+      responses:
+        "200": { $ref: "#/components/responses/JobMutation" }
+        "202": { $ref: "#/components/responses/JobMutation" }
+  /v1/orgs/{org_id}/site-envs/{site_env_id}/rules:
+    post:
+      operationId: site_envs.add_rules
+      summary: "Add redirects, denied paths, headers or cache exclusions"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                redirects:
+                  type: array
+                  items: { $ref: "#/components/schemas/SiteRedirect" }
+                denied_paths:
+                  type: array
+                  items: { type: string, maxLength: 600 }
+                  description: "Paths that answer 403, with the paths below them. One * stands for any text."
+                headers:
+                  type: array
+                  items: { $ref: "#/components/schemas/SiteHeader" }
+                  description: Headers of every response.
+                uncached_paths:
+                  type: array
+                  items: { type: string, maxLength: 600 }
+                  description: "Paths that bypass the page cache, with the paths below them. One * stands for any text."
+                uncached_cookies:
+                  type: array
+                  items: { type: string, maxLength: 100 }
+                  description: "Names of cookies that bypass the page cache. A name may end with *."
+                uncached_parameters:
+                  type: array
+                  items: { type: string, maxLength: 100 }
+                  description: "Names of tracking parameters that bypass the page cache, as all other parameters do. A name may end with *."
+      responses:
+        "200": { $ref: "#/components/responses/JobMutation" }
+        "202": { $ref: "#/components/responses/JobMutation" }
+  /v1/orgs/{org_id}/site-envs/{site_env_id}/rules/remove:
+    post:
+      operationId: site_envs.remove_rules
+      summary: "Remove redirects, denied paths, headers or cache exclusions"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                redirects:
+                  type: array
+                  maxItems: 200
+                  items: { type: string, maxLength: 600 }
+                  description: The paths of redirects.
+                denied_paths:
+                  type: array
+                  maxItems: 200
+                  items: { type: string, maxLength: 600 }
+                headers:
+                  type: array
+                  maxItems: 200
+                  items: { type: string, maxLength: 100 }
+                  description: The names of headers.
+                uncached_paths:
+                  type: array
+                  maxItems: 200
+                  items: { type: string, maxLength: 600 }
+                uncached_cookies:
+                  type: array
+                  maxItems: 200
+                  items: { type: string, maxLength: 100 }
+                uncached_parameters:
+                  type: array
+                  maxItems: 200
+                  items: { type: string, maxLength: 100 }
       responses:
         "200": { $ref: "#/components/responses/JobMutation" }
         "202": { $ref: "#/components/responses/JobMutation" }
@@ -150,6 +229,45 @@ components:
               receipt: { $ref: "#/components/schemas/Receipt" }
             required: [resource, receipt]
   schemas:
+    SiteRedirect:
+      type: object
+      properties:
+        path: { type: string, maxLength: 600, description: "One path, or with /* at its end also those below it." }
+        to: { type: string, maxLength: 500, description: "A path or a URL. With /* at its end, it receives the rest of the requested path." }
+        status: { type: integer, description: "301, which is the default, 302, 307 or 308." }
+      required: [path, to]
+    SiteHeader:
+      type: object
+      properties:
+        name: { type: string, maxLength: 100 }
+        value: { type: string, maxLength: 2000 }
+      required: [name, value]
+    SiteRules:
+      type: object
+      properties:
+        redirects:
+          type: array
+          items: { $ref: "#/components/schemas/SiteRedirect" }
+        denied_paths:
+          type: array
+          items: { type: string, maxLength: 600 }
+          description: "Paths that answer 403, with the paths below them. One * stands for any text."
+        headers:
+          type: array
+          items: { $ref: "#/components/schemas/SiteHeader" }
+          description: Headers of every response.
+        uncached_paths:
+          type: array
+          items: { type: string, maxLength: 600 }
+          description: "Paths that bypass the page cache, with the paths below them. One * stands for any text."
+        uncached_cookies:
+          type: array
+          items: { type: string, maxLength: 100 }
+          description: "Names of cookies that bypass the page cache. A name may end with *."
+        uncached_parameters:
+          type: array
+          items: { type: string, maxLength: 100 }
+          description: "Names of tracking parameters that bypass the page cache, as all other parameters do. A name may end with *."
     SiteEnvSettings:
       type: object
       properties:
@@ -179,6 +297,8 @@ components:
           maxItems: 20
           items: { type: string, maxLength: 200 }
           description: "Directories of the web root that all releases share, in addition to the uploads and the defaults."
+        php_version: { type: string, maxLength: 5, pattern: "^[0-9]{1,2}\\.[0-9]{1,2}$", description: "One of the versions that the host offers, such as 8.4. Absent for the host's default." }
+        rules: { $ref: "#/components/schemas/SiteRules" }
       required: [php_memory_mb, php_upload_mb, php_max_execution_seconds, php_workers, page_cache, object_cache, file_modifications, basic_auth, mail, cron, outbound_http, ssh_keys, health_paths]
     SiteEnv:
       type: object

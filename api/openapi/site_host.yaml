@@ -118,6 +118,18 @@ components:
         message: { type: string }
         fix: { type: string }
       required: [code, message, fix]
+    SiteHostPhp:
+      type: object
+      properties:
+        default_version: { type: string, description: The version of the environments that have not chosen one. }
+        offered:
+          type: array
+          items: { type: string }
+          description: "The versions that an environment can choose: those from 8.1 on that are installed or in the package sources."
+        installed:
+          type: array
+          items: { type: string }
+      required: [default_version, offered, installed]
     SiteHost:
       type: object
       properties:
@@ -139,6 +151,7 @@ components:
           type: array
           items: { $ref: "#/components/schemas/SiteHostFinding" }
           description: The problems that the latest check found.
+        php: { $ref: "#/components/schemas/SiteHostPhp", description: Absent until a check has found PHP on the host. }
         checked_at: { $ref: "#/components/schemas/Time" }
         provisioned_at: { $ref: "#/components/schemas/Time" }
       required: [id, resource_version, created_at, updated_at, name, address, ssh_port, ssh_user, public_key, status, findings, org_id]

@@ -166,7 +166,7 @@ components:
     SitePromotionGuard:
       type: object
       properties:
-        name: { enum: [drift_check, backup, files, options, orders, confirmation] }
+        name: { enum: [drift_check, backup, files, options, orders, confirmation, php_version] }
         status: { enum: [passed, warning, blocked] }
         message: { type: string }
         fix: { type: string, description: What to do about a block. }

@@ -1,13 +1,14 @@
 import type { ComponentChildren } from 'preact';
-import { send, type Schema } from '../../api';
+import { send, useGet, type Schema } from '../../api';
 import { capitalize, KeyValues, lines, Notice, Section, type Field, type Fields, type Words } from '../../ui';
 import { ENV, envPath, notInstalled, type EnvProps } from '../context';
 import { JobAction } from '../jobs/JobAction';
 import { envLabel, type Env } from '../names';
 import { changed } from '../values';
+import { Rules } from './Rules';
 
 type Current = Schema<'SiteEnvSettings'>;
-type Change = Partial<Current>;
+type Change = Partial<Omit<Current, 'php_version'>> & { php_version?: string | null };
 
 /** The label and the flag of each setting. */
 const CACHES = {
@@ -56,7 +57,9 @@ export function Settings({ env }: EnvProps) {
         <Deploys env={env} />
         <Group env={env} title="PHP limits" settings={LIMITS} />
         <Group env={env} title="Features" settings={FEATURES} />
+        <PhpVersion env={env} />
       </div>
+      <Rules env={env} />
     </>
   );
 }
@@ -110,6 +113,40 @@ function Group({ env, title, settings, children }: GroupProps) {
   return (
     <Section title={title} actions={[children, edit]}>
       <KeyValues items={Object.fromEntries(entries.map(({ label, value }) => [label, capitalize(text(value))]))} />
+    </Section>
+  );
+}
+
+function PhpVersion({ env }: EnvProps) {
+  const host = useGet('/v1/orgs/{org_id}/site-hosts/{site_host_id}', { org_id: env.org_id, site_host_id: env.host_id });
+  const php = host.data?.php;
+  const chosen = env.settings.php_version;
+  const ofHost = php ? `${php.default_version} (the host's default)` : "The host's default";
+  const edit = (
+    <JobAction
+      label="Change version"
+      title="PHP version"
+      description="The host installs the version if it is missing. Visitors get it only if the site passes its health check on it."
+      submitLabel="Save"
+      stay
+      disabled={notInstalled(env)}
+      fields={{
+        php_version: {
+          label: 'Version',
+          type: 'select',
+          options: [{ value: 'default', label: ofHost }, ...(php?.offered ?? [])],
+          initial: chosen ?? 'default',
+        },
+      }}
+      command={({ php_version }) => ['vt', 'sites', 'configure', envLabel(env), '--php-version', php_version]}
+      run={({ php_version }, key) =>
+        configure(env, { php_version: php_version === 'default' ? null : php_version }, key)
+      }
+    />
+  );
+  return (
+    <Section title="PHP version" actions={edit}>
+      <KeyValues items={{ Version: chosen ?? ofHost, 'Offered by the host': php?.offered.join(', ') }} />
     </Section>
   );
 }

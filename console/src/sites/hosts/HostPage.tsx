@@ -42,6 +42,8 @@ export default function HostPage() {
               Address: host.address,
               SSH: `${host.ssh_user}, port ${host.ssh_port}`,
               'Host key': host.host_key ? <span class="mono">{host.host_key}</span> : 'Pinned at the first contact',
+              'PHP offered': host.php?.offered.join(', '),
+              'PHP installed': host.php?.installed.join(', '),
               Checked: <Time value={host.checked_at} />,
               Provisioned: <Time value={host.provisioned_at} />,
             }}

@@ -26,7 +26,7 @@ final class SiteGoldens extends GoldenCases {
     private static String host(String findings) {
         return """
                 {"id":"%s",%s,"name":"web1","address":"192.0.2.10","ssh_port":22,"ssh_user":"root","public_key":"ssh-ed25519 AAAA vt-web1",\
-                "status":"new","findings":[%s]}""".formatted(HOST, COMMON, findings);
+                "status":"new","findings":[%s],"php":{"default_version":"8.2","offered":["8.2","8.4"],"installed":["8.2"]}}""".formatted(HOST, COMMON, findings);
     }
 
     private static String site(String state) {
@@ -56,6 +56,7 @@ final class SiteGoldens extends GoldenCases {
                 .on("GET " + O + "/site-envs/" + PRODUCTION, production)
                 .on("GET " + O + "/sites/" + SITE, site("active"))
                 .on("GET " + O + "/sites", page(site("active")))
+                .on("GET " + O + "/site-hosts/" + HOST, host(""))
                 .on("GET " + O + "/site-hosts", page(host("")));
     }
 
@@ -120,6 +121,11 @@ final class SiteGoldens extends GoldenCases {
                 "sites-configure",
                 "sites configure shop/staging --php-memory 512 --mail on --health-path /cart/ --wait",
                 succeeds("PATCH " + O + "/site-envs/" + STAGING + "/settings", "site_envs.configure", "env_configure"));
+        text(
+                "sites-configure-default-php",
+                "sites configure shop --php-version default",
+                succeeds("PATCH " + O + "/site-envs/" + PRODUCTION + "/settings", "site_envs.configure", "env_configure"));
+        text("sites-configure-bad-php", "sites configure shop --php-version 8.4.1");
         text("sites-delete-unconfirmed", "sites delete shop", SiteGoldens::shop);
         text("sites-delete-env", "sites delete shop/staging --yes");
         text(

@@ -38,6 +38,24 @@ final class SiteToolsGoldens extends GoldenCases {
     void define() {
         domains();
         tools();
+        rules();
+    }
+
+    private void rules() {
+        String env = SiteGoldens.env(PRODUCTION, "production", "active").replace("\"ssh_keys\"", """
+                "rules":{"redirects":[{"path":"/old/*","to":"/new/*","status":308}],"denied_paths":["/xmlrpc.php"],\
+                "headers":[{"name":"X-Frame-Options","value":"DENY"}],"uncached_cookies":["currency"]},"ssh_keys\"""");
+        both("sites-rules-list", "sites rules list shop", api -> api.on("GET " + O + "/site-envs", page(env)));
+        text(
+                "sites-rules-add",
+                "sites rules add shop --redirect /old --to /new --deny /xmlrpc.php --header Link:<https://a.example> --wait",
+                succeeds("POST " + SHOP + "/rules", "site_envs.add_rules", "env_configure"));
+        text("sites-rules-add-no-target", "sites rules add shop --redirect /old");
+        text(
+                "sites-rules-remove",
+                "sites rules remove shop --header Link --uncached-cookie currency",
+                succeeds("POST " + SHOP + "/rules/remove", "site_envs.remove_rules", "env_configure"));
+        text("sites-rules-remove-nothing", "sites rules remove shop");
     }
 
     private void domains() {

@@ -53,7 +53,10 @@ public final class DescribeCommand extends VtCommand {
     }
 
     public static int describe(Session session, ResourceType type, String nameOrId, int events) {
-        Doc item = find(session, type, nameOrId);
+        return describe(session, type, find(session, type, nameOrId), events);
+    }
+
+    public static int describe(Session session, ResourceType type, Doc item, int events) {
         if (session.globals().isJson()) {
             session.print("vt." + type.schemaName() + "/v1", "item", item);
             return 0;

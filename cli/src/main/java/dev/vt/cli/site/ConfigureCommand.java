@@ -25,6 +25,12 @@ final class ConfigureCommand extends VtCommand {
     private String name;
 
     @Option(
+            names = "--php-version",
+            paramLabel = "VERSION",
+            description = "A PHP version that the host offers, such as 8.4, or 'default' for the host's own")
+    private @Nullable String phpVersion;
+
+    @Option(
             names = "--php-memory",
             converter = Units.Mebibytes.class,
             paramLabel = "MB",
@@ -104,6 +110,12 @@ final class ConfigureCommand extends VtCommand {
                 .put("outbound_http", isOn("--outbound-http", outboundHttp))
                 .put("health_paths", nonEmpty(healthPaths))
                 .put("persistent_dirs", nonEmpty(persistentDirs));
+        if (phpVersion != null) {
+            if (!phpVersion.matches("default|[0-9]{1,2}\\.[0-9]{1,2}")) {
+                throw usage("--php-version must have two parts, such as 8.4, or be default");
+            }
+            body.fields().put("php_version", phpVersion.equals("default") ? null : phpVersion);
+        }
         SiteEnvRef env = SiteEnvRef.resolve(session, name);
         String activity = "configuring " + env.label();
         Doc response = session.change("PATCH", env.path() + "/settings", body.fields(), activity);

@@ -44,6 +44,7 @@ public final class SiteCli implements ResourceProvider {
         sites.renamed("get", "describe");
         sites.add("configure", ConfigureCommand::new)
                 .example("Raise PHP limits", "vt sites configure shop --php-memory 512 --php-upload 128 --wait")
+                .example("Try another PHP version", "vt sites configure shop/staging --php-version 8.4 --wait")
                 .example("Let staging send mail", "vt sites configure shop/staging --mail on --wait");
         sites.add("reset", SiteCommands.Reset::new);
         sites.add("delete", SiteCommands.Delete::new);

@@ -61,6 +61,9 @@ final class SiteCommands {
                 description = "Version to install (default: the latest)")
         private @Nullable String version;
 
+        @Option(names = "--php-version", paramLabel = "VERSION", description = "PHP version (default: the host's)")
+        private @Nullable String phpVersion;
+
         @Mixin
         private JobWait wait;
 
@@ -78,7 +81,8 @@ final class SiteCommands {
                     .put("title", title)
                     .put("admin_user", adminUser)
                     .put("admin_email", adminEmail)
-                    .put("wordpress_version", version);
+                    .put("wordpress_version", version)
+                    .put("php_version", phpVersion);
             String activity = "creating site " + name;
             Doc response = session.change("POST", session.target().orgPath() + "/sites", body.fields(), activity);
             return wait.finish(session, response, activity, job -> {
@@ -133,8 +137,8 @@ final class SiteCommands {
 
         @Override
         protected int run(Session session) {
-            return DescribeCommand.describe(
-                    session, SiteCli.SITE_ENV, SiteEnvRef.resolve(session, name).id(), 0);
+            Doc env = PhpVersion.addTo(session, SiteEnvRef.resolve(session, name).env());
+            return DescribeCommand.describe(session, SiteCli.SITE_ENV, env, 0);
         }
     }
 

@@ -139,7 +139,7 @@ public final class SitesDomain {
         features.add(new RestoreFeature(backups, uploads, envs, jobs, shell, lifecycle));
         features.add(new DomainFeature(context, hosts, envs, settings, jobs, lifecycle, requests, shell));
         features.add(new ToolsFeature(context, hosts, envs, jobs, lifecycle, shell));
-        features.add(new PromotionFeature(context.clock(), config, envs, jobs, backups, releases));
+        features.add(new PromotionFeature(context.clock(), config, hosts, envs, jobs, backups, releases));
         features.add(queue);
 
         SiteReleaseFeature releaseFeature = new SiteReleaseFeature(context, envs, releases);

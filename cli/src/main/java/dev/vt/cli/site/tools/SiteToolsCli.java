@@ -26,6 +26,14 @@ public final class SiteToolsCli implements CommandProvider {
             cache.add("disable", CacheCommands.Disable::new);
             cache.add("purge", CacheCommands.Purge::new);
         });
+        sites.addParent("rules", "Manage redirects, denied paths, headers and cache exclusions", rules -> {
+            rules.add("add", RuleCommands.Add::new)
+                    .example("Redirect a page", "vt sites rules add shop --redirect /old --to /new --wait")
+                    .example("Turn off XML-RPC", "vt sites rules add shop --deny /xmlrpc.php --wait");
+            rules.add("list", RuleCommands.ListRules::new);
+            rules.add("remove", RuleCommands.Remove::new)
+                    .example("Remove one redirect", "vt sites rules remove shop --redirect /old --wait");
+        });
         sites.addParent("keys", "Manage the keys for SSH and SFTP", keys -> {
             keys.add("add", KeyCommands.Add::new)
                     .example("Allow your key", "vt sites keys add shop id_ed25519.pub --wait");

@@ -1,4 +1,4 @@
-/** The daily tools of {@code vt sites}: login, credentials, SSH keys, logs, WP-CLI and caches. */
+/** The daily tools of {@code vt sites}: login, credentials, SSH keys, rules, logs, WP-CLI and caches. */
 @NullMarked
 package dev.vt.cli.site.tools;
 

@@ -1,5 +1,6 @@
 package dev.vt.control.sites.env;
 
+import com.fasterxml.jackson.databind.node.NullNode;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.json.RecordJson;
@@ -10,10 +11,12 @@ import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.json.Schema.Size;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.JsonColumns;
+import dev.vt.control.sites.host.PhpVersions;
 import dev.vt.control.sites.host.SshKeys;
 import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of an environment that the job {@code env_configure} applies. */
 @Ref("SiteEnvSettings")
@@ -42,7 +45,14 @@ public record EnvSettings(
         @Doc("Directories of the web root that all releases share, in addition to the uploads and the defaults.")
         @Size(max = 20)
         @OmitEmpty
-        List<@Text(max = 200) String> persistentDirs)
+        List<@Text(max = 200) String> persistentDirs,
+
+        @Doc("One of the versions that the host offers, such as 8.4. Absent for the host's default.")
+        @Text(max = 5, pattern = PhpVersions.PATTERN)
+        @Nullable
+        String phpVersion,
+
+        @Nullable EnvRules rules)
         implements RequestReader.Rules {
     private static final Pattern DATA_DIRECTORY = Pattern.compile(
             "(?!(wp-admin|wp-includes|wp-content/uploads)(/|$)|wp-content(/(plugins|themes|mu-plugins))?$)"
@@ -70,17 +80,34 @@ public record EnvSettings(
                 live,
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                null,
+                null);
     }
 
-    /** Returns the settings of a new copy: the defaults, with the PHP limits, health paths and persistent directories of this environment. */
+    /** Returns the settings of a new copy: the defaults, with the PHP version and limits, health paths, persistent directories and rules of this environment. */
     public EnvSettings forCopy(EnvKind kind) {
         return defaults(kind)
                 .with("php_memory_mb", phpMemoryMb)
                 .with("php_upload_mb", phpUploadMb)
                 .with("php_max_execution_seconds", phpMaxExecutionSeconds)
                 .with("health_paths", healthPaths)
-                .with("persistent_dirs", persistentDirs);
+                .with("persistent_dirs", persistentDirs)
+                .withPhpVersion(phpVersion)
+                .withRules(rulesOrNone());
+    }
+
+    public EnvRules rulesOrNone() {
+        return rules == null ? EnvRules.NONE : rules;
+    }
+
+    public EnvSettings withRules(EnvRules wanted) {
+        return with("rules", wanted.equals(EnvRules.NONE) ? NullNode.instance : RecordJson.write(wanted));
+    }
+
+    /** @param version null for the host's default */
+    public EnvSettings withPhpVersion(@Nullable String version) {
+        return with("php_version", version == null ? NullNode.instance : version);
     }
 
     public EnvSettings withPageCache(boolean enabled) {

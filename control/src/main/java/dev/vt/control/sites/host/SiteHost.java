@@ -11,6 +11,9 @@ import dev.vt.control.framework.resource.Resource;
 import dev.vt.control.framework.resource.ResourceType;
 import dev.vt.control.framework.resource.Scope;
 import dev.vt.eventlog.AggregateKey;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -31,6 +34,7 @@ public record SiteHost(
 
         HostStatus status,
         @Doc("The problems that the latest check found.") List<Finding> findings,
+        @Doc("Absent until a check has found PHP on the host.") @Nullable PhpVersions php,
         @Nullable Instant checkedAt,
         @Nullable Instant provisionedAt)
         implements Resource {
@@ -59,6 +63,7 @@ public record SiteHost(
                 row.getString("public_key"),
                 JsonColumns.constant(row, "status", HostStatus.class),
                 check == null ? List.of() : check.findings(),
+                check == null ? null : check.php(),
                 AggregateRow.nullableInstant(row, "checked_at"),
                 AggregateRow.nullableInstant(row, "provisioned_at"));
     }
@@ -70,6 +75,30 @@ public record SiteHost(
 
     public String orgId() {
         return requireNonNull(row.orgId());
+    }
+
+    /** Returns the version that a setting selects on this host; null if that is the default, and no check has found it yet. */
+    public @Nullable String phpVersion(@Nullable String setting) {
+        return setting != null || php == null ? setting : php.defaultVersion();
+    }
+
+    /** @throws ProblemException unless the latest check found that an environment can have this version */
+    public void requirePhp(String version) {
+        String check = "vt sites hosts check " + name;
+        if (php == null) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.INVALID_STATE, "the PHP versions of host " + name + " are not known yet")
+                            .withHint(check));
+        }
+        if (!php.offered().contains(version)) {
+            String message = "host " + name + " offers PHP " + String.join(", ", php.offered()) + ", but not " + version;
+            String fix = PhpVersions.rank(version) < PhpVersions.rank(PhpVersions.OLDEST)
+                    ? "choose one of those; vt needs PHP " + PhpVersions.OLDEST + " or later"
+                    : "choose one of those, or add an apt source with php" + version
+                            + "-fpm on the host, run apt-get update there, and then: " + check;
+            throw new ProblemException(
+                    Problem.of(ErrorCode.INVALID_ARGUMENT, message).withHint(fix));
+        }
     }
 
     public boolean provisioned() {

@@ -22,7 +22,7 @@ public sealed interface SiteHostEvent {
     record EndpointChanged(HostEndpoint endpoint) implements SiteHostEvent {}
 
     @EventType("site_host.checked")
-    record Checked(List<Finding> findings) implements SiteHostEvent {}
+    record Checked(List<Finding> findings, @Nullable PhpVersions php) implements SiteHostEvent {}
 
     @EventType("site_host.status_changed")
     record StatusChanged(HostStatus status) implements SiteHostEvent {}

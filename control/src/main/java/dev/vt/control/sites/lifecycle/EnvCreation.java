@@ -63,9 +63,13 @@ public final class EnvCreation {
      *
      * @param hostId may be null if the org has exactly one host
      * @param domain may be null if the org has a preview domain
+     * @param phpVersion null for the host's default
      */
-    public JobTarget site(Draft draft, OrgScope org, String name, @Nullable String hostId, @Nullable String domain) {
+    public JobTarget site(Draft draft, OrgScope org, String name, @Nullable String hostId, @Nullable String domain, @Nullable String phpVersion) {
         SiteHost host = host(org, hostId);
+        if (phpVersion != null) {
+            host.requirePhp(phpVersion);
+        }
         AggregateKey site = Site.TYPE.key(draft.newId(Site.TYPE.idPrefix()));
         String envId = draft.newId(SiteEnv.TYPE.idPrefix());
         draft.expect(site, 0)
@@ -97,7 +101,7 @@ public final class EnvCreation {
                         addresses.preview(),
                         addresses.domain(),
                         addresses.url(),
-                        EnvSettings.defaults(EnvKind.PRODUCTION),
+                        EnvSettings.defaults(EnvKind.PRODUCTION).withPhpVersion(phpVersion),
                         null));
         return new JobTarget(name, host.id(), site.id(), envId, null);
     }

@@ -6,6 +6,7 @@ import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.network.route.Routes;
 import dev.vt.control.sites.env.EnvKind;
 import dev.vt.control.sites.env.EnvSettings;
+import dev.vt.control.sites.env.RuleChecks;
 import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.env.SiteEnvEvent;
 import dev.vt.control.sites.env.SiteEnvs;
@@ -21,12 +22,17 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Queues the jobs that create, change and delete environments. Thread-safe once the wiring is complete. */
 public final class EnvLifecycle {
     private final List<EnvListener> listeners = new CopyOnWriteArrayList<>();
+    private final SiteHosts hosts;
     private final SiteEnvs envs;
     private final Jobs jobs;
     private final EnvCreation creation;
@@ -39,6 +45,7 @@ public final class EnvLifecycle {
     private final DeleteJob deleteSite;
 
     public EnvLifecycle(SiteHosts hosts, SiteEnvs envs, OrgSettings settings, Routes routes, Jobs jobs) {
+        this.hosts = hosts;
         this.envs = envs;
         this.jobs = jobs;
         this.creation = new EnvCreation(hosts, envs, settings, routes, listeners);
@@ -71,6 +78,16 @@ public final class EnvLifecycle {
 
     /** Records new settings and queues the job that applies them. Returns the id of the job. */
     public String configure(Draft draft, SiteEnv env, EnvSettings wanted) {
+        String version = wanted.phpVersion();
+        if (version != null && !version.equals(env.settings().phpVersion())) {
+            hosts.get(env.hostId()).requirePhp(version);
+        }
+        if (!wanted.rulesOrNone().equals(env.settings().rulesOrNone())) {
+            Set<String> hostnames = Stream.of(env.primaryDomain(), env.previewHostname())
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.toSet());
+            new RuleChecks(env.label(), hostnames).check(wanted.rulesOrNone());
+        }
         envs.append(
                 draft.expect(env.key(), env.row().resourceVersion()),
                 env,

@@ -23,6 +23,7 @@ import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.sites.env.EnvKind;
+import dev.vt.control.sites.env.EnvRules;
 import dev.vt.control.sites.env.EnvSettings;
 import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.env.SiteEnvEvent;
@@ -84,6 +85,7 @@ public final class SiteEnvFeature extends ResourceFeature<SiteEnv, SiteEnvEvent>
     private final Jobs jobs;
     private final EnvLifecycle lifecycle;
     private final CloneExpiry expiry;
+    private final RuleEdits rules;
 
     public SiteEnvFeature(ServerContext context, Sites sites, SiteEnvs envs, Jobs jobs, EnvLifecycle lifecycle) {
         super(context, SiteEnv.TYPE, SiteEnvEvent.CODEC, new SiteEnvProjection());
@@ -92,6 +94,7 @@ public final class SiteEnvFeature extends ResourceFeature<SiteEnv, SiteEnvEvent>
         this.jobs = jobs;
         this.lifecycle = lifecycle;
         this.expiry = new CloneExpiry(context, envs, lifecycle);
+        this.rules = new RuleEdits(envs, jobs, lifecycle);
     }
 
     @Override
@@ -132,6 +135,20 @@ public final class SiteEnvFeature extends ResourceFeature<SiteEnv, SiteEnvEvent>
                                 "Change the settings of an environment and apply them",
                                 Signature.Kind.START_MERGE_PATCH,
                                 EnvSettings.class,
+                                Job.class))
+                        .audited(),
+                Endpoint.post("site_envs.add_rules", SiteEnvs.PATH + "/rules", WRITE, rules::add)
+                        .withSignature(new Signature(
+                                "Add redirects, denied paths, headers or cache exclusions",
+                                Signature.Kind.START,
+                                EnvRules.class,
+                                Job.class))
+                        .audited(),
+                Endpoint.post("site_envs.remove_rules", SiteEnvs.PATH + "/rules/remove", WRITE, rules::remove)
+                        .withSignature(new Signature(
+                                "Remove redirects, denied paths, headers or cache exclusions",
+                                Signature.Kind.START,
+                                RuleEdits.Removal.class,
                                 Job.class))
                         .audited(),
                 Endpoint.put("site_envs.set_expiry", SiteEnvs.PATH + "/expiry", WRITE, this::setExpiry)

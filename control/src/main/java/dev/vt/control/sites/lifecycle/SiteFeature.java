@@ -21,6 +21,7 @@ import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.sites.env.SiteEnvs;
 import dev.vt.control.sites.host.HostStatus;
+import dev.vt.control.sites.host.PhpVersions;
 import dev.vt.control.sites.host.SiteHost;
 import dev.vt.control.sites.host.SiteHosts;
 import dev.vt.control.sites.job.Job;
@@ -64,7 +65,10 @@ public final class SiteFeature extends ResourceFeature<Site, SiteEvent> {
             String adminEmail,
 
             @Doc("The default is the latest release.") @Text(max = 20, pattern = "^\\d+\\.\\d+(\\.\\d+)?$") @Nullable
-            String wordpressVersion) {}
+            String wordpressVersion,
+
+            @Doc("The default is the host's.") @Text(max = 5, pattern = PhpVersions.PATTERN) @Nullable
+            String phpVersion) {}
 
     @Ref("SiteOverview")
     record Overview(long runningJobs, long queuedJobs, long hosts, long activeHosts, long sites, long failedSites) {}
@@ -140,7 +144,7 @@ public final class SiteFeature extends ResourceFeature<Site, SiteEvent> {
     }
 
     private void onCreate(Call call, Draft draft, Create body) {
-        JobTarget target = lifecycle.creation().site(draft, call.org(), body.name(), body.hostId(), body.domain());
+        JobTarget target = lifecycle.creation().site(draft, call.org(), body.name(), body.hostId(), body.domain(), body.phpVersion());
         String email = Optional.ofNullable(body.adminEmail())
                 .or(() -> emailOf.apply(call.caller()))
                 .orElseThrow(() -> new ProblemException(Problem.of(

@@ -17,7 +17,8 @@ record Guard(
         FILES,
         OPTIONS,
         ORDERS,
-        CONFIRMATION
+        CONFIRMATION,
+        PHP_VERSION
     }
 
     enum Status {

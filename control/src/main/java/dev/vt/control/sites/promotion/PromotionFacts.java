@@ -9,6 +9,7 @@ import dev.vt.control.sites.backup.SiteBackup;
 import dev.vt.control.sites.backup.SiteBackups;
 import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.env.SiteEnvs;
+import dev.vt.control.sites.host.SiteHosts;
 import dev.vt.control.sites.job.Job;
 import dev.vt.control.sites.job.JobStatus;
 import dev.vt.control.sites.job.Jobs;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads what the guards need. Thread-safe. */
 record PromotionFacts(
-        Supplier<SitesSection> config, SiteEnvs envs, Jobs jobs, SiteBackups backups, DriftCheckJob driftJob) {
+        Supplier<SitesSection> config, SiteHosts hosts, SiteEnvs envs, Jobs jobs, SiteBackups backups, DriftCheckJob driftJob) {
     /** @throws ProblemException if the environment is not a copy of one that still exists */
     SiteEnv targetOf(SiteEnv source) {
         String id = source.sourceEnvId();
@@ -66,11 +67,16 @@ record PromotionFacts(
     PromotionGuards.Facts of(Instant now, SiteEnv source, SiteEnv target, @Nullable String checkId, boolean admin) {
         return new PromotionGuards.Facts(
                 now,
-                new PromotionGuards.Environment(source.label(), source.currentReleaseId()),
-                new PromotionGuards.Environment(target.label(), target.currentReleaseId()),
+                environment(source),
+                environment(target),
                 check(source, target, checkId).orElse(null),
                 backups.newestFull(target).map(SiteBackup::takenAt).orElse(null),
                 config.get().freshBackup(),
                 admin);
+    }
+
+    private PromotionGuards.Environment environment(SiteEnv env) {
+        String phpVersion = hosts.get(env.hostId()).phpVersion(env.settings().phpVersion());
+        return new PromotionGuards.Environment(env.label(), env.currentReleaseId(), phpVersion);
     }
 }

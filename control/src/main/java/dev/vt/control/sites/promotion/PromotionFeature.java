@@ -15,6 +15,7 @@ import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.sites.backup.SiteBackups;
 import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.env.SiteEnvs;
+import dev.vt.control.sites.host.SiteHosts;
 import dev.vt.control.sites.job.Job;
 import dev.vt.control.sites.job.Jobs;
 import dev.vt.control.sites.release.SiteReleases;
@@ -51,6 +52,7 @@ public final class PromotionFeature implements Feature {
     public PromotionFeature(
             Clock clock,
             Supplier<SitesSection> config,
+            SiteHosts hosts,
             SiteEnvs envs,
             Jobs jobs,
             SiteBackups backups,
@@ -58,7 +60,7 @@ public final class PromotionFeature implements Feature {
         this.clock = clock;
         this.envs = envs;
         this.jobs = jobs;
-        this.facts = new PromotionFacts(config, envs, jobs, backups, jobs.register(new DriftCheckJob()));
+        this.facts = new PromotionFacts(config, hosts, envs, jobs, backups, jobs.register(new DriftCheckJob()));
         this.promoteJob = jobs.register(new PromoteJob(facts, releases));
     }
 

@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides whether a promotion may run. Pure. */
 final class PromotionGuards {
-    /** @param label the name on the command line */
-    record Environment(String label, @Nullable String releaseId) {}
+    /**
+     * @param label the name on the command line
+     * @param phpVersion null if it is the host's default, and that is not known
+     */
+    record Environment(String label, @Nullable String releaseId, @Nullable String phpVersion) {}
 
     /**
      * @param backupAt when the target's newest full backup was taken
@@ -85,8 +88,19 @@ final class PromotionGuards {
                         case REPLACE -> List.of(orders(check.drift()), confirmation(check.drift()));
                     });
         }
+        phpVersion().ifPresent(guards::add);
         guards.add(backup());
         return List.copyOf(guards);
+    }
+
+    /** Only a warning, because the release is rehearsed on the target's version before it goes live. */
+    private Optional<Guard> phpVersion() {
+        String tested = Objects.requireNonNullElse(facts.source().phpVersion(), "default");
+        String live = Objects.requireNonNullElse(facts.target().phpVersion(), "default");
+        String message = source + " runs PHP " + tested + " and " + target + " runs PHP " + live
+                + "; a promotion does not change the version, but this does: vt sites configure " + target
+                + " --php-version " + tested;
+        return tested.equals(live) ? Optional.empty() : Optional.of(Guard.warning(Name.PHP_VERSION, message));
     }
 
     private Guard driftCheck() {

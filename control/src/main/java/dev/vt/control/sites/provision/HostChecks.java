@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.sites.host.Finding;
+import dev.vt.control.sites.host.PhpVersions;
 import dev.vt.control.sites.host.SiteHost;
 import dev.vt.control.sites.host.SiteHostEvent;
 import dev.vt.control.sites.host.SiteHosts;
@@ -29,12 +30,19 @@ final class HostChecks {
      * @param hostKey the key to pin, if this was the first contact or the user accepted a new key
      * @param noConnection why SSH could not sign in
      * @param outdated whether the host needs the configuration of this version
+     * @param php null if the check did not find PHP, or did not reach the host
      */
     record Result(
             @Nullable String hostKey,
             List<Finding> findings,
             @Nullable Failure noConnection,
-            boolean outdated) {}
+            boolean outdated,
+            @Nullable PhpVersions php) {
+        /** A host that cannot be reached retains the versions of its last check. */
+        @Nullable PhpVersions phpOf(SiteHost host) {
+            return php == null ? host.php() : php;
+        }
+    }
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -86,7 +94,8 @@ final class HostChecks {
                 newKey,
                 HostProbe.findings(host, target, out.text(), clock.instant()),
                 null,
-                HostProbe.outdated(out.text()));
+                HostProbe.outdated(out.text()),
+                HostProbe.php(out.text()));
     }
 
     private static Failure keyChanged(SiteHost host, String presented) {
@@ -104,7 +113,7 @@ final class HostChecks {
             case Failure.AUTHENTICATION -> "authentication";
             default -> failure.code();
         };
-        return new Result(newKey, List.of(HostProbe.finding(code, failure)), failure, false);
+        return new Result(newKey, List.of(HostProbe.finding(code, failure)), failure, false, null);
     }
 
     /** Records a result, unless the host's endpoint has changed since the check started. */
@@ -121,7 +130,7 @@ final class HostChecks {
                     host,
                     new SiteHostEvent.EndpointChanged(host.endpoint().withHostKey(result.hostKey())));
         }
-        hosts.append(draft, host, new SiteHostEvent.Checked(result.findings()));
+        hosts.append(draft, host, new SiteHostEvent.Checked(result.findings(), result.phpOf(host)));
         hosts.setReachable(draft, host, result.noConnection() == null);
     }
 }

@@ -11,6 +11,7 @@ import dev.vt.kernel.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Gatherers;
 
 /** Checks the provisioned hosts periodically, records what has changed, and updates outdated ones. Runs on its reconciler thread, with a virtual thread per check. */
@@ -59,7 +60,8 @@ final class HostMonitor implements Reconciler {
         }
         boolean sameStatus = (host.status() == HostStatus.ACTIVE) == (result.noConnection() == null);
         boolean update = result.outdated() && configure.isDue(host, clock.instant());
-        if (!update && sameStatus && codes(result.findings()).equals(codes(host.findings()))) {
+        boolean samePhp = Objects.equals(result.phpOf(host), host.php());
+        if (!update && sameStatus && samePhp && codes(result.findings()).equals(codes(host.findings()))) {
             return new SystemMutations.Outcome.Unchanged();
         }
         return system.asSystem(name(), draft -> {

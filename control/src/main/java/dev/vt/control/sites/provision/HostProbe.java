@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.vt.control.sites.host.Finding;
+import dev.vt.control.sites.host.PhpVersions;
 import dev.vt.control.sites.host.SiteHost;
 import dev.vt.control.sites.remote.ConnectionFailures;
 import dev.vt.control.sites.remote.Failure;
@@ -14,12 +15,15 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a host about itself with a shell script, which needs neither Python nor root, and explains what is not ready. */
 final class HostProbe {
@@ -33,6 +37,9 @@ final class HostProbe {
             command -v python3 >/dev/null && echo python=yes
             [ -e /usr/local/sbin/vt-site ] && [ -e /usr/sbin/nginx ] && echo provisioned=yes
             echo "revision=$(cat /etc/vt-site/revision 2>/dev/null || echo 0)"
+            echo "php_default=$(readlink -f /usr/bin/php)"
+            echo php_installed= /usr/sbin/php-fpm*
+            echo php_offered= $(apt-cache pkgnames php 2>/dev/null | grep -E '^php[0-9.]+-fpm$')
             df -Pk /srv /var/lib 2>/dev/null | awk 'NR > 1 && (least == "" || $4 < least) { least = $4 } END { print "free_kib=" least }'
             echo "time=$(date +%s)"
             """;
@@ -40,6 +47,8 @@ final class HostProbe {
     private static final long MIN_FREE_KIB = 1 << 20;
     private static final Duration MAX_SKEW = Duration.ofSeconds(60);
     private static final Map<String, Integer> MIN_VERSION = Map.of("debian", 12, "ubuntu", 24);
+    private static final Pattern PHP_VERSION = Pattern.compile("[0-9]{1,2}\\.[0-9]{1,2}");
+    private static final int MAX_PHP_VERSIONS = 30;
 
     /** The findings that provisioning cannot get past. */
     static final Set<String> BLOCKING = Set.of("no_sudo", "no_python", "unsupported_os");
@@ -63,12 +72,39 @@ final class HostProbe {
         }
     }
 
-    static List<Finding> findings(SiteHost host, HostRunner.Target target, String output, Instant now) {
+    /** Returns null if PHP is not installed. */
+    static @Nullable PhpVersions php(String output) {
+        Map<String, String> facts = facts(output);
+        String installed = facts.getOrDefault("php_installed", "");
+        List<String> offered = versions(installed + " " + facts.getOrDefault("php_offered", "")).stream()
+                .filter(version -> PhpVersions.rank(version) >= PhpVersions.rank(PhpVersions.OLDEST))
+                .toList();
+        List<String> selected = versions(facts.getOrDefault("php_default", ""));
+        return selected.isEmpty() ? null : new PhpVersions(selected.getFirst(), offered, versions(installed));
+    }
+
+    private static List<String> versions(String names) {
+        return PHP_VERSION
+                .matcher(names)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .limit(MAX_PHP_VERSIONS)
+                .sorted(Comparator.comparingInt(PhpVersions::rank))
+                .toList();
+    }
+
+    private static Map<String, String> facts(String output) {
         Map<String, String> facts = new HashMap<>();
         output.lines()
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> facts.put(pair[0], pair[1].strip()));
+        return facts;
+    }
+
+    static List<Finding> findings(SiteHost host, HostRunner.Target target, String output, Instant now) {
+        Map<String, String> facts = facts(output);
         List<Finding> findings = new ArrayList<>();
         if (!facts.containsKey("time")) {
             return List.of(new Finding(

@@ -51,6 +51,10 @@ final class ProvisionJob extends JobKind<NoFields, ProvisionJob.Result> {
         run.playbook(
                 type(), new Params(host.endpoint().sshPort(), host.endpoint().sshUser()));
         run.log(run.changedTasks() == 0 ? "nothing changed" : run.changedTasks() + " tasks changed the host");
+        // Only now does the host have PHP.
+        SiteHost provisioned = run.host();
+        HostChecks.Result after = checks.check(provisioned, null);
+        run.commit(draft -> checks.record(draft, provisioned, after));
         return new Result(run.changedTasks());
     }
 
@@ -68,7 +72,7 @@ final class ProvisionJob extends JobKind<NoFields, ProvisionJob.Result> {
                 host,
                 new SiteHostEvent.Checked(host.findings().stream()
                         .filter(finding -> !finding.code().equals("not_provisioned"))
-                        .toList()));
+                        .toList(), host.php()));
     }
 
     @Override

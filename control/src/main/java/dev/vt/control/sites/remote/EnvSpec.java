@@ -1,9 +1,11 @@
 package dev.vt.control.sites.remote;
 
 import dev.vt.control.sites.env.EnvKind;
+import dev.vt.control.sites.env.EnvRules;
 import dev.vt.control.sites.env.EnvSettings;
 import dev.vt.control.sites.env.SiteEnv;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An environment as a host sees it. */
 public record EnvSpec(
@@ -24,10 +26,11 @@ public record EnvSpec(
         boolean outboundHttp,
         List<String> sshKeys,
         List<String> healthPaths,
-        List<String> persistentDirs) {
+        List<String> persistentDirs,
+        EnvRules rules) {
     public record ServerName(String name, boolean primary, boolean tls) {}
 
-    public record Php(int memoryMb, int uploadMb, int maxExecutionSeconds, int workers) {}
+    public record Php(int memoryMb, int uploadMb, int maxExecutionSeconds, int workers, @Nullable String version) {}
 
     public static EnvSpec of(SiteEnv env, String url, List<ServerName> hostnames, EnvSettings settings) {
         return new EnvSpec(
@@ -42,7 +45,8 @@ public record EnvSpec(
                         settings.phpMemoryMb(),
                         settings.phpUploadMb(),
                         settings.phpMaxExecutionSeconds(),
-                        settings.phpWorkers()),
+                        settings.phpWorkers(),
+                        settings.phpVersion()),
                 settings.pageCache(),
                 settings.objectCache(),
                 settings.fileModifications(),
@@ -52,6 +56,7 @@ public record EnvSpec(
                 settings.outboundHttp(),
                 settings.sshKeys(),
                 settings.healthPaths(),
-                settings.persistentDirs());
+                settings.persistentDirs(),
+                settings.rulesOrNone());
     }
 }

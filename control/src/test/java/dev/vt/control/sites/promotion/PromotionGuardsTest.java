@@ -26,6 +26,7 @@ class PromotionGuardsTest {
     private Instant now = CHECKED;
     private @Nullable Instant backupAt = CHECKED;
     private String targetRelease = "production";
+    private String sourcePhp = "8.2";
     private boolean checked = true;
     private boolean admin;
     private long newOrders;
@@ -55,8 +56,8 @@ class PromotionGuardsTest {
                 RecordJson.read(Json.parse(request.replace('\'', '"')), Promotion.class),
                 new PromotionGuards.Facts(
                         now,
-                        new Environment("shop/staging", "staging"),
-                        new Environment("shop", targetRelease),
+                        new Environment("shop/staging", "staging", sourcePhp),
+                        new Environment("shop", targetRelease, "8.2"),
                         checked ? check : null,
                         backupAt,
                         Duration.ofMinutes(60),
@@ -80,6 +81,15 @@ class PromotionGuardsTest {
 
     private void option(String name, boolean conflict, @Nullable String warning) {
         options.add(new Drift.Option(name, conflict, Drift.Effect.UPDATE, warning, "digest"));
+    }
+
+    @Test
+    void differentPhpVersionsAreAWarning() {
+        assertThat(guards("{}")).extracting(Guard::name).doesNotContain(Name.PHP_VERSION);
+        sourcePhp = "8.4";
+        assertThat(guard("{}", Name.PHP_VERSION).status()).isEqualTo(Guard.Status.WARNING);
+        assertThat(guard("{}", Name.PHP_VERSION).message()).contains("vt sites configure shop --php-version 8.4");
+        assertThat(blocked("{}")).isEmpty();
     }
 
     @Test
