@@ -102,7 +102,7 @@ def test_only_a_network_has_the_constants_rewrites_and_cron_of_one():
         config = render.wp_config(render.Spec(env, network=network), Credentials("", "", "", {}))
         return config + render.nginx(env, "token", {}, False, network) + render.cron_service(env, network)
 
-    for text in ("define('DOMAIN_CURRENT_SITE', 'new.test');", "define('SUBDOMAIN_INSTALL', true);", "/wp-admin$", "network-cron.php /usr/bin/php"):
+    for text in ("define('DOMAIN_CURRENT_SITE', 'new.test');", "define('SUBDOMAIN_INSTALL', true);", "/wp-admin\\z", "network-cron.php /usr/bin/php"):
         assert text in rendered(SUBDOMAINS) and text not in rendered(None)
     assert "$vt_may_redirect)" in rendered(None) and "$vt_may_redirect)" not in rendered(SUBDOMAINS)
 
