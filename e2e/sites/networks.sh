@@ -134,20 +134,23 @@ network_with_subdirectories() {
   show 9 sites promote campus/staging --option blogname --backup --wait
   expect_text "$work/err" 'is a multisite network, whose settings cannot be promoted'
 
-  # A fault in one subsite fails the health check.
+  # A fault in one subsite fails the health check, but does not prevent a restore.
   as_site_user "$root" sh -c 'mkdir -p wp-content/mu-plugins; cat >wp-content/mu-plugins/fault.php' <<<'<?php get_current_blog_id() === 2 && missing_function();'
   show 9 sites health campus
   expect_text "$work/all" "of $url/news/.*500"
-  as_site_user "$root" rm wp-content/mu-plugins/fault.php
-
   show 0 sites backups create campus --wait
-  show 0 sites updates apply campus --core --wait
-  expect_equal "$(in_wordpress campus 'echo get_blog_option(2, "db_version") - $wp_db_version, get_site_option("wpmu_upgrade_site") - $wp_db_version;')" \
-    00 "the distance of the subsite and the network from the new database version"
+  as_site_user "$root" rm wp-content/mu-plugins/fault.php
 
   show 0 sites create annex --wait
   show 0 sites backups restore campus --to annex --skip-backup --yes --wait
-  expect_notice "$(site_field annex .url)/news" "Daily|campus|$(site_field annex .url)/news/a|${url#*//}"
+  copy=$(site_field annex .url)
+  expect_text "$work/all" "warning.*the subsite $copy/news/ does not load"
+  as_site_user "$(data_root annex)" rm wp-content/mu-plugins/fault.php
+  expect_notice "$copy/news" "Daily|campus|$copy/news/a|${url#*//}"
+
+  show 0 sites updates apply campus --core --wait
+  expect_equal "$(in_wordpress campus 'echo get_blog_option(2, "db_version") - $wp_db_version, get_site_option("wpmu_upgrade_site") - $wp_db_version;')" \
+    00 "the distance of the subsite and the network from the new database version"
   show 0 sites delete campus --skip-backup --yes --wait
 }
 

@@ -188,8 +188,9 @@ class Stage:
                 changes.exchange_database(self._database.definitions, self._database.table_prefix, self._database.charset, self._database.salts)
             caches.clear(env)
             if self._database:
-                rehearsal.migrate(rehearsal.Target(env, releases.require_current(env), False, _MIGRATION_TIMEOUT_SECONDS))
-            health.require(env)
+                rehearsal.migrate(rehearsal.Target(env, releases.require_current(env), False, _MIGRATION_TIMEOUT_SECONDS), self.warn)
+            # One broken subsite must not make the backups of a whole network useless.
+            health.require(env, self.warn)
             version = str(wordpress.call(env, "version", extensions=False))
             files.save(_report_file(self._ctx), Report(release_id, version, self._rewritten, tuple(self._warnings)))
 

@@ -1,6 +1,7 @@
 """The health check. Its requests go through nginx's private bypass, so they skip the page cache, basic auth and a write pause."""
 
 import time
+from collections.abc import Callable
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 
@@ -40,7 +41,7 @@ class Report:
         return "; ".join(f"{finding.check}: {finding.message}" for finding in self.findings) or "healthy"
 
 
-def check(env: Env, release: str | None = None, *, rehearsal: bool = False, timeout: float | None = None) -> Report:
+def check(env: Env, release: str | None = None, *, rehearsal: bool = False, timeout: float | None = None, subsites: bool = True) -> Report:
     """Checks a release, by default the current one, and stops at the first probe that fails. `rehearsal` selects the database's copy."""
     release = release or releases.require_current(env)
     offset = php_errors.end(env)
@@ -49,7 +50,7 @@ def check(env: Env, release: str | None = None, *, rehearsal: bool = False, time
     headers = {"X-Vt-Bypass": Layout(env).bypass_token, "X-Vt-Release": release} | ({"X-Vt-Rehearsal": "1"} if rehearsal else {})
     findings, timed_out, slowest = [] if rehearsal else _check_database(env), False, 0.0
     try:
-        of_network = [] if findings else _network_probes(env, rehearsal)
+        of_network = [] if findings or not subsites else _network_probes(env, rehearsal)
     except StepError as error:
         of_network, findings = [], [Finding("database", error.message)]
     for probe in (*probes.STANDARD, *of_network, *(Probe(path, path, Expect.PAGE) for path in env.health_paths)):
@@ -88,9 +89,13 @@ class Result:
     health: Health
 
 
-def require(env: Env) -> Report:
-    """Checks the current release. Raises StepError with the code health_check_failed."""
+def require(env: Env, warn: Callable[[str], None] | None = None) -> Report:
+    """Checks the current release. Raises StepError with the code health_check_failed. With `warn`, only a network's main site must pass."""
     report = check(env)
+    if not report.healthy and warn and (spec := environment.saved(env.id)) and spec.network:
+        of_network, report = report, check(env, subsites=False)
+        if report.healthy:
+            warn(f"the main site works, but the network fails its health check: {of_network.summary}")
     if not report.healthy:
         message = f"{env.label} failed its health check: {report.summary}"
         raise StepError("health_check_failed", message, f"see the PHP log: vt sites logs {env.label}", result=Result(Health.of(report)))

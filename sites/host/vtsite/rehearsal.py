@@ -100,8 +100,11 @@ def rehearse(ctx: Context, release: str, change: Change | None, before: Report) 
         database.drop(database.scratch_name(ctx.env, "rehearsal"))
 
 
-def migrate(target: Target) -> bool:
-    """Loads WordPress outside PHP-FPM and its time limit, so that plugins can migrate. Returns whether WordPress upgraded its database."""
+def migrate(target: Target, warn: Callable[[str], None] | None = None) -> bool:
+    """Loads WordPress outside PHP-FPM and its time limit, so that plugins can migrate. Returns whether WordPress upgraded its database.
+
+    With `warn`, a subsite of a network that does not load is only reported.
+    """
     upgraded = bool(target.call("migrate", admin=True))
     spec = environment.saved(target.env.id)
     # WordPress loads the plugins of one site only, so each needs a process of its own.
@@ -109,7 +112,9 @@ def migrate(target: Target) -> bool:
         try:
             upgraded |= bool(replace(target, env=replace(target.env, url=subsite.url)).call("migrate", admin=True))
         except StepError as error:
-            raise StepError(error.code, f"{subsite.url}: {error.message}", error.fix, error.transient) from error
+            if not warn or error.code != "wordpress_error":
+                raise StepError(error.code, f"{subsite.url}: {error.message}", error.fix, error.transient) from error
+            warn(f"the subsite {subsite.url} does not load: {error.message}")
     return upgraded
 
 
