@@ -1,8 +1,8 @@
 # Steps of e2e/sites.sh: .wpress archives and multisite networks. They create their own sites and delete them.
 # shellcheck shell=bash disable=SC2154,SC2016 # e2e/sites.sh sets the variables; inner shells and PHP code are in single quotes
 
-# in_wordpress SITE[/ENV] CODE: runs PHP in the main site, as the environment's user.
-in_wordpress() {
+# in_main_site SITE[/ENV] CODE: runs PHP in the main site, as the environment's user.
+in_main_site() {
   local url
   url=$(site_field "$1" .url)
   as_site_user "$(data_root "$1")" env HTTP_HOST="${url#*//}" REQUEST_URI=/ REMOTE_ADDR=127.0.0.1 \
@@ -16,21 +16,21 @@ notice_site() {
 }
 
 # export_wpress SITE FILE
-export_wpress() { in_wordpress "$1" "$(sed 1d e2e/sites/fixtures/export-wpress.php)" >"$2"; }
+export_wpress() { in_main_site "$1" "$(sed 1d e2e/sites/fixtures/export-wpress.php)" >"$2"; }
 
 # become_network SITE SUBDOMAINS: does what Tools > Network Setup does.
 become_network() {
-  in_wordpress "$1" 'foreach ($wpdb->tables("ms_global") as $name => $table) { $wpdb->$name = $table; }
+  in_main_site "$1" 'foreach ($wpdb->tables("ms_global") as $name => $table) { $wpdb->$name = $table; }
     install_network();
     populate_network(1, $_SERVER["HTTP_HOST"], get_userdata(1)->user_email, "Network", "/", '"$2"');'
   show 0 sites configure "$1" --wait
   expect_text "$work/all" 'is a multisite network'
-  in_wordpress "$1" 'activate_plugin("notice.php", "", true);'
+  in_main_site "$1" 'activate_plugin("notice.php", "", true);'
 }
 
 # add_subsite SITE DOMAIN PATH TITLE
 add_subsite() {
-  in_wordpress "$1" "[\$domain, \$path, \$title] = ['$2', '$3', '$4'];"'
+  in_main_site "$1" "[\$domain, \$path, \$title] = ['$2', '$3', '$4'];"'
     switch_to_blog(wp_insert_site(["domain" => $domain, "path" => $path, "title" => $title, "user_id" => 1]));
     update_option("wp_notice", ["link" => home_url("/a")]);
     $uploads = wp_upload_dir()["basedir"];
@@ -56,7 +56,7 @@ step_wpress() {
   notice_site packed
   notice_site unpacked
   old=$(site_field packed .url) url=$(site_field unpacked .url)
-  in_wordpress packed 'activate_plugin("notice.php");
+  in_main_site packed 'activate_plugin("notice.php");
     update_option("blogname", "Käse 🧀");
     update_option("wp_notice", ["link" => home_url("/a")]);
     wp_upload_bits("größe.txt", null, str_repeat("x", 1200000), "2024/01");
@@ -82,7 +82,7 @@ step_wpress() {
   mkdir -p "$work/packed"
   echo "<?php define('NOTICE_LICENSE', 'abc'); define('AUTH_KEY', 'old key');" >"$work/packed/wp-config.php"
   show 0 sites import unpacked "$home/site.wpress" "$work/packed/wp-config.php" --skip-backup --yes --wait
-  expect_equal "$(in_wordpress unpacked 'echo NOTICE_LICENSE, AUTH_KEY;')" 'abcold key' "the constants"
+  expect_equal "$(in_main_site unpacked 'echo NOTICE_LICENSE, AUTH_KEY;')" 'abcold key' "the constants"
 
   become_network packed false
   add_subsite packed "${old#*//}" /news/ News
@@ -118,7 +118,7 @@ network_with_subdirectories() {
   expect_response '200 MISS' "$url/news/"
   expect_text "$work/body" '<title>Daily'
 
-  in_wordpress campus 'switch_to_blog(2); wp_schedule_single_event(time(), "notice_cron");'
+  in_main_site campus 'switch_to_blog(2); wp_schedule_single_event(time(), "notice_cron");'
   run_cron campus
   expect_within 120 prints "a\|${url#*//}$" visit "$url/news/?notice"
 
@@ -128,7 +128,7 @@ network_with_subdirectories() {
   expect_notice "$copy/news" "Daily|campus|$copy/news/a|${url#*//}"
   expect_response 403 "$copy/news/wp-cron.php"
   visit "$copy/?rename=Renamed" >/dev/null
-  in_wordpress campus 'switch_to_blog(2); wp_insert_post(["post_type" => "shop_order", "post_status" => "publish", "post_title" => "Order"]);'
+  in_main_site campus 'switch_to_blog(2); wp_insert_post(["post_type" => "shop_order", "post_status" => "publish", "post_title" => "Order"]);'
   show 0 sites drift campus/staging
   expect_text "$work/out" '1 order added'
   show 9 sites promote campus/staging --option blogname --backup --wait
@@ -149,7 +149,7 @@ network_with_subdirectories() {
   expect_notice "$copy/news" "Daily|campus|$copy/news/a|${url#*//}"
 
   show 0 sites updates apply campus --core --wait
-  expect_equal "$(in_wordpress campus 'echo get_blog_option(2, "db_version") - $wp_db_version, get_site_option("wpmu_upgrade_site") - $wp_db_version;')" \
+  expect_equal "$(in_main_site campus 'echo get_blog_option(2, "db_version") - $wp_db_version, get_site_option("wpmu_upgrade_site") - $wp_db_version;')" \
     00 "the distance of the subsite and the network from the new database version"
   show 0 sites delete campus --skip-backup --yes --wait
 }
@@ -162,7 +162,7 @@ network_with_subdomains() {
   become_network chain true
   add_subsite chain "north.${old#*//}" / North
   add_subsite chain $brand / Brand
-  in_wordpress chain 'add_user_to_blog(3, wpmu_create_user("ann", wp_generate_password(), "ann@example.test"), "editor");'
+  in_main_site chain 'add_user_to_blog(3, wpmu_create_user("ann", wp_generate_password(), "ann@example.test"), "editor");'
   mkdir -p "$work/chain"
   on_site_host tar -C "$(data_root chain)/current" -ch wp-content | tar -C "$work/chain" -x
   echo "<?php define('MULTISITE', true); define('SUBDOMAIN_INSTALL', true); define('DOMAIN_CURRENT_SITE', '${old#*//}');" >"$work/chain/wp-config.php"
