@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# WordPress operations through the CLI, in production mode, on three hosts: the server with the client and a mirror of wordpress.org (1),
-# a site host with systemd (2), and DNS and Pebble (3). Needs root, a mirror of Debian and a built program (./dev build).
+# WordPress operations through the CLI, in production mode, on four hosts: the server with the client and a mirror of wordpress.org (1),
+# site hosts with systemd (2, and 4 for moves), and DNS and Pebble (3). Needs root, a mirror of Debian and a built program (./dev build).
 # e2e/sites.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 # The steps are in e2e/sites/*.sh. Those after "staging" can rely on the site shop and its copy shop/staging.
 set -euo pipefail
@@ -12,11 +12,13 @@ source e2e/lib/nodes.sh
 source e2e/lib/services.sh
 source e2e/lib/sitehost.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-sites}
-hosts_count=3
+hosts_count=4
 hosts_ipv4=yes
 nodes=()
 edges=()
-site_host=2
+first_site_host=2
+second_site_host=4
+site_host=$first_site_host
 services_host=3
 nodes_begin sites
 export VT_ORG=dev
@@ -31,6 +33,7 @@ all_steps() {
     agency_import private_content inert_copy recovery trusted_proxy \
     rules php_version \
     cancel_and_reset server_crash unreachable_host \
+    second_host shop_import failed_move move interrupted_moves lost_host returned_host \
     delete
 }
 
@@ -65,10 +68,11 @@ for steps in e2e/sites/*.sh; do
   [ -x "$steps" ] || source "$steps"
 done
 
-# nodes_end calls hosts_down, which must stop the site host first.
+# nodes_end calls hosts_down, which must stop the site hosts first.
 eval "remove_namespaces() $(declare -f hosts_down | tail -n +2)"
 hosts_down() {
-  sitehost_down "$site_host"
+  sitehost_down "$first_site_host"
+  sitehost_down "$second_site_host"
   remove_namespaces
 }
 

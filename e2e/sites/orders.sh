@@ -9,7 +9,7 @@ count_writes() { grep -Ec "$1" "$2" || true; }
 
 start_customer() {
   rm -f "$work/stop-customer"
-  on "$client_host" /usr/bin/python3 e2e/sites/customer.py "192.0.2.$site_host" "${store_url#*://}" "${VT_E2E_ORDER_RATE:-20}" "$work/stop-customer" \
+  on "$client_host" /usr/bin/python3 e2e/sites/customer.py "192.0.2.$site_host" "$store_url" "${VT_E2E_ORDER_RATE:-20}" "$work/stop-customer" \
     >"$work/case-writes" &
   customer=$!
 }

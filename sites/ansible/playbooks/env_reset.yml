@@ -4,6 +4,8 @@
   tasks:
     - name: Claim the host
       vt_step: {name: begin}
+    - name: End the write pause of an interrupted move
+      vt_step: {name: move_resume}
     - name: Configure the environment
       vt_step: {name: env_configure}
     - name: Check the release and its health

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
-from vtsite import files, process, render
+from vtsite import files, process, render, services
 from vtsite.errors import StepError
-from vtsite.layout import CONFIG
+from vtsite.layout import CONFIG, forwarder_name
 from vtsite.model import Dns01, Env, Settings
 
 LIVE = Path("/etc/letsencrypt/live")
@@ -19,12 +19,23 @@ ACME_ROOTS = CONFIG / "acme-roots.pem"
 RENEWAL_OVERRIDE = Path("/etc/systemd/system/certbot.service.d/vt.conf")
 CERTBOT_TIMEOUT_SECONDS = 600
 
+_PARTS = ("cert", "chain", "fullchain", "privkey")
+
 
 @dataclass(frozen=True)
 class Certificate:
     issuer: str
     expires_at: str
     issued_at: str
+
+
+@dataclass(frozen=True, repr=False)
+class Lineage:
+    """A certificate with its private key, and certbot's settings for renewing it."""
+
+    name: str
+    parts: dict[str, str]
+    renewal: str
 
 
 def of(env: Env) -> dict[str, Path]:
@@ -59,7 +70,45 @@ def obtain_wildcard(domain: str, settings: Settings, dns01: Dns01) -> None:
     _certbot(f"_.{domain}", f"*.{domain}", settings, ["--authenticator", plugin, f"--{plugin}-credentials", str(credentials)])
 
 
+def register(settings: Settings) -> str | None:
+    """Creates the ACME account with which adopted certificates are renewed, unless the host has one. Returns why it could not."""
+    with files.lock("certbot"):
+        argv = ["certbot", "register", *_account_options(settings)]
+        completed = process.run(argv, timeout=CERTBOT_TIMEOUT_SECONDS, check=False, env=_trust(settings.acme_ca_pem))
+    output = completed.stdout + completed.stderr
+    return None if completed.returncode == 0 or "existing account" in output else failure_reason(output)
+
+
+def export(directory: Path) -> Lineage:
+    parts = {part: (directory / f"{part}.pem").read_text() for part in _PARTS}
+    return Lineage(directory.name, parts, files.read(LIVE.with_name("renewal") / f"{directory.name}.conf") or "")
+
+
+def adopt(lineage: Lineage) -> None:
+    """Installs another host's certificate as certbot would have. A wildcard that this host has already is retained."""
+    name = lineage.name
+    if not re.fullmatch(r"[a-z0-9_][a-z0-9.-]*", name):
+        raise StepError("invalid_request", f"{name!r} is not the name of a certificate")
+    if name.startswith("_.") and (LIVE / name).exists():
+        return
+    # nginx must not test its configuration between the new certificate and its key.
+    with files.lock("certbot"), files.lock(services.nginx().unit):
+        archive = files.directory(files.directory(LIVE.with_name("archive")) / name, 0o755)
+        live = files.directory(files.directory(LIVE) / name, 0o755)
+        for part in _PARTS:
+            files.write(archive / f"{part}1.pem", lineage.parts[part], 0o600 if part == "privkey" else 0o644)
+            files.link(live / f"{part}.pem", f"../../archive/{name}/{part}1.pem")
+        for path in archive.iterdir():
+            if path.stem.removesuffix("1") not in _PARTS:
+                path.unlink()
+        # Without the other host's account, certbot uses the one of this host.
+        renewal = re.sub(r"(?m)^account = .*\n", "", lineage.renewal)
+        files.write(files.directory(LIVE.with_name("renewal"), 0o755) / f"{name}.conf", renewal, 0o644)
+
+
 def delete(hostname: str) -> None:
+    # nginx would not start with a server block whose certificate is missing.
+    services.nginx().install(forwarder_name(hostname), None)
     if (LIVE / hostname).exists():
         with files.lock("certbot"):
             process.run(["certbot", "delete", "--non-interactive", "--cert-name", hostname])
@@ -84,11 +133,15 @@ def _timestamp(openssl_time: str) -> str:
     return datetime.fromtimestamp(ssl.cert_time_to_seconds(openssl_time), UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-def _certbot(name: str, domain: str, settings: Settings, challenge: list[str]) -> None:
+def _account_options(settings: Settings) -> list[str]:
     if not settings.acme_directory:
         raise StepError("invalid_request", "the request has no ACME directory")
     contact = f"--email={settings.acme_email}" if settings.acme_email else "--register-unsafely-without-email"
-    argv = ["certbot", "certonly", "--non-interactive", "--agree-tos", "--no-eff-email", contact, f"--server={settings.acme_directory}"]
+    return ["--non-interactive", "--agree-tos", "--no-eff-email", contact, f"--server={settings.acme_directory}"]
+
+
+def _certbot(name: str, domain: str, settings: Settings, challenge: list[str]) -> None:
+    argv = ["certbot", "certonly", *_account_options(settings)]
     argv += ["--keep-until-expiring", "--deploy-hook=systemctl reload nginx", f"--cert-name={name}", f"--domain={domain}", *challenge]
     with files.lock("certbot"):
         variables = _trust(settings.acme_ca_pem)

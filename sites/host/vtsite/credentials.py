@@ -1,4 +1,4 @@
-"""An environment's secrets. They are generated on the host. Only the salts leave it, in backups."""
+"""An environment's secrets. They are generated on the host. A backup holds only the salts; a move carries all of them."""
 
 import secrets
 from dataclasses import dataclass

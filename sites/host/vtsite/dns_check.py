@@ -30,7 +30,11 @@ class Verdict:
 
 def check(hostname: str, registered_address: str) -> Verdict:
     """`registered_address` is the name or address at which the server reaches this host. Behind NAT, no interface has it."""
-    return decide(hostname, _resolve(hostname), _resolve(registered_address), _interface_addresses(), lambda address: _probe(hostname, address))
+    return decide(hostname, resolve(hostname), resolve(registered_address), _interface_addresses(), lambda address: _probe(hostname, address))
+
+
+def own_addresses(registered_address: str) -> list[str]:
+    return list(dict.fromkeys([*resolve(registered_address), *_interface_addresses()]))
 
 
 def decide(hostname: str, resolved: Sequence[str], registered: Sequence[str], local: Sequence[str], reaches: Callable[[str], bool]) -> Verdict:
@@ -52,7 +56,7 @@ def _records(hostname: str, addresses: Sequence[str]) -> list[Record]:
     return [Record(kind, hostname, address) for kind, address in sorted(first.items())]
 
 
-def _resolve(name: str) -> list[str]:
+def resolve(name: str) -> list[str]:
     try:
         return sorted({str(entry[4][0]) for entry in socket.getaddrinfo(name, 80, type=socket.SOCK_STREAM)})
     except socket.gaierror:

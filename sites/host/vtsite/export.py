@@ -52,11 +52,11 @@ def export(ctx: Context, out: BinaryIO) -> None:
 
 @stream("database")
 def export_database(ctx: Context, out: BinaryIO) -> None:
-    with _dump(ctx.env) as dump:
+    with dump_to_file(ctx.env) as dump:
         shutil.copyfileobj(dump, out, 1 << 20)
 
 
-def _dump(env: Env) -> IO[bytes]:
+def dump_to_file(env: Env) -> IO[bytes]:
     """Dumps to a file, so that a slow reader does not keep tables locked."""
     disk_space.require(STATE, disk_space.of_database(env), "dump the database")
     file = tempfile.TemporaryFile(dir=STATE)
@@ -76,7 +76,7 @@ def _write_config(env: Env, salts: dict[str, str], out: BinaryIO) -> None:
 
 
 def _write_dump(env: Env, out: BinaryIO) -> None:
-    with _dump(env) as dump:
+    with dump_to_file(env) as dump:
         size = os.fstat(dump.fileno()).st_size
         out.write(_header(DUMP, size))
         shutil.copyfileobj(dump, out, 1 << 20)

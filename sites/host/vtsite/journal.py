@@ -144,9 +144,14 @@ def revert(ctx: Context, release_id: str, options: tuple[OptionChange, ...]) -> 
 
 def committed(ctx: Context, name: str = "change") -> bool:
     """Returns whether an earlier attempt of this job committed the transaction. Repeating it could discard writes made since."""
-    with files.lock(_lock_name(ctx.env.id)):
-        _resolve(ctx.env.id, ctx.log)
+    resolve(ctx.env, ctx.log)
     return _commit_marker(ctx.job.id, name).exists()
+
+
+def resolve(env: Env, log: Callable[[str], None]) -> None:
+    """Completes or undoes the transaction of a step that died, without waiting for the timer."""
+    with files.lock(_lock_name(env.id)):
+        _resolve(env.id, log)
 
 
 @dataclass(frozen=True)

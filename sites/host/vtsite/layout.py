@@ -51,6 +51,11 @@ def job_directory(job_id: str) -> Path:
     return STATE / "jobs" / checked_name(job_id)
 
 
+def forwarder_name(hostname: str) -> str:
+    """The nginx file that forwards a name to another host. nginx reads it after those of environments, whose server blocks therefore win."""
+    return f"zz-forward-{hashlib.sha256(hostname.encode()).hexdigest()[:16]}"
+
+
 class Layout:
     def __init__(self, env: Env) -> None:
         self.user = "wp_" + hashlib.sha256(env.id.encode()).hexdigest()[:12]
@@ -75,6 +80,8 @@ class Layout:
         self.state = STATE / "envs" / env.id
         # The account that the installation created, with its initial password.
         self.administrator = self.state / "administrator.json"
+        # The addresses of the previous host, if the environment has moved.
+        self.forwarders = self.state / "forwarders.conf"
         self.page_cache = PAGE_CACHES / self.user
         self.php_version = self.state / "php-version"
         # The pools of two versions run side by side during a switch. For the sockets in use, pass php_versions.in_use(env).

@@ -1,10 +1,11 @@
 """The write pause: PHP requests get 503 with Retry-After and cron does not start, so that only the job writes to the database."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from vtsite import files, in_flight, journal, process
 from vtsite.layout import Layout
+from vtsite.model import Env
 from vtsite.step import Context
 
 DRAIN_SECONDS = 30
@@ -26,8 +27,13 @@ def write_pause(ctx: Context, name: str = "change") -> Iterator[journal.Transact
     with journal.transaction(ctx, name) as changes:
         files.write(layout.pause_flag, ctx.job.id, 0o644)
         ctx.log("started a write pause")
-        if stopped := in_flight.drain(ctx.env, DRAIN_SECONDS):
-            ctx.log(f"stopped {stopped} PHP processes that were still running after {DRAIN_SECONDS} seconds")
-        # A cron run may have passed its start condition without having started PHP yet.
-        process.run(["systemctl", "stop", layout.cron_service], check=False)
+        drain(ctx.env, ctx.log)
         yield changes
+
+
+def drain(env: Env, log: Callable[[str], None]) -> None:
+    """Waits for the requests and the cron run that started before the pause flag was written."""
+    if stopped := in_flight.drain(env, DRAIN_SECONDS):
+        log(f"stopped {stopped} PHP processes that were still running after {DRAIN_SECONDS} seconds")
+    # A cron run may have passed its start condition without having started PHP yet.
+    process.run(["systemctl", "stop", Layout(env).cron_service], check=False)

@@ -60,6 +60,11 @@ def nginx(
     return _render("nginx.conf", env, bypass_token=bypass_token, certificates=certificates, ipv6=ipv6, trial_socket=trial_socket, **values)
 
 
+def forwarder(env: Env, hostname: str, upstream: str, certificate: Path | None, roots: Path | None, ipv6: bool) -> str:
+    """`roots` has the CAs with which the upstream is verified."""
+    return _render("nginx-forwarder.conf", env, hostname=hostname, upstream=upstream, certificate=certificate, roots=roots, ipv6=ipv6)
+
+
 def fpm_pool(env: Env) -> str:
     return _render("fpm-pool.conf", env, settings=php_settings(env))
 

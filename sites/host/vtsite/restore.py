@@ -1,8 +1,7 @@
 """Restores a backup, which is an archive that export.py wrote."""
 
 import hashlib
-from dataclasses import dataclass
-from functools import partial
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from vtsite import archive, content, custom_config, export, old_config
@@ -11,6 +10,7 @@ from vtsite.export import Scope
 from vtsite.step import Context, step
 
 INBOX_FILE = "backup.tar"
+DATABASE_FILE = "database.tar"
 
 
 @dataclass(frozen=True)
@@ -21,16 +21,24 @@ class Restore:
     release_id: str | None = None
     # The addresses that the backup's environment has today. Empty if that is the environment being restored.
     other_urls: tuple[str, ...] = ()
+    # The checksum of a second backup, which supplies the database to one of the scope files.
+    database_sha256: str | None = None
 
 
 @step("env_restore")
 def restore(ctx: Context) -> content.Report:
     params = ctx.params(Restore)
-    return content.replace(ctx, partial(_prepare, ctx, params), params.release_id)
+
+    def prepare(stage: content.Stage) -> None:
+        if params.database_sha256:
+            _prepare(ctx, replace(params, sha256=params.database_sha256, scope=Scope.DB), DATABASE_FILE, stage)
+        _prepare(ctx, params, INBOX_FILE, stage)
+
+    return content.replace(ctx, prepare, params.release_id)
 
 
-def _prepare(ctx: Context, params: Restore, stage: content.Stage) -> None:
-    backup, tree = ctx.inbox / INBOX_FILE, stage.private_directory() / "backup"
+def _prepare(ctx: Context, params: Restore, file: str, stage: content.Stage) -> None:
+    backup, tree = ctx.inbox / file, stage.private_directory() / Path(file).stem
     _verify(backup, params.sha256)
     ctx.log("verified the backup's checksum; extracting it")
     # The disk is the only limit for what the site already had.

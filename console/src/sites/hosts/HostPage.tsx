@@ -6,6 +6,7 @@ import { JobTable } from '../jobs/parts';
 import { Finding } from '../parts';
 import { optional } from '../values';
 import { endpointBody, endpointFields, endpointFlags } from './fields';
+import { Recovery } from './Recovery';
 
 const HOST = '/v1/orgs/{org_id}/site-hosts/{site_host_id}';
 
@@ -48,6 +49,7 @@ export default function HostPage() {
               Provisioned: <Time value={host.provisioned_at} />,
             }}
           />
+          <Recovery host={host} />
           <Section title="Recent jobs">
             <JobTable query={{ host_id: host.id }} />
           </Section>

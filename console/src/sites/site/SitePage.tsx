@@ -7,6 +7,7 @@ import { JobActivity, JobTable } from '../jobs/parts';
 import { envHref, type Env } from '../names';
 import { EnvState, HostLink, NotFound, SiteUrl } from '../parts';
 import { CreateEnv, Delete, Extend, Import, Refresh, Reset } from './envActions';
+import { Move } from './Move';
 
 export default function SitePage() {
   const org = useOrg();
@@ -24,6 +25,7 @@ export default function SitePage() {
             actions={
               <>
                 <Delete env={production} />
+                <Move env={production} />
                 <Import env={production} />
                 <CreateEnv production={production} envs={envs} />
               </>

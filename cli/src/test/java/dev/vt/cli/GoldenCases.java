@@ -46,6 +46,7 @@ abstract class GoldenCases {
                 new SiteDeployGoldens(),
                 new SitePromotionGoldens(),
                 new SiteBackupGoldens(),
+                new SiteMoveGoldens(),
                 new BackupGoldens(),
                 new NetworkGoldens(),
                 new HttpsGoldens(),

@@ -23,7 +23,7 @@ final class SiteGoldens extends GoldenCases {
             {"at":"2030-01-02T03:04:06Z","attempt":1,"kind":"line","text":"downloading \\u001b[31mWordPress"},
             {"at":"2030-01-02T03:04:09Z","attempt":1,"kind":"task_finished","text":"Install WordPress","status":"changed"}]}""";
 
-    private static String host(String findings) {
+    static String host(String findings) {
         return """
                 {"id":"%s",%s,"name":"web1","address":"192.0.2.10","ssh_port":22,"ssh_user":"root","public_key":"ssh-ed25519 AAAA vt-web1",\
                 "status":"new","findings":[%s],"php":{"default_version":"8.2","offered":["8.2","8.4"],"installed":["8.2"]}}""".formatted(HOST, COMMON, findings);

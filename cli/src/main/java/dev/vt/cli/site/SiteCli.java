@@ -46,6 +46,8 @@ public final class SiteCli implements ResourceProvider {
                 .example("Raise PHP limits", "vt sites configure shop --php-memory 512 --php-upload 128 --wait")
                 .example("Try another PHP version", "vt sites configure shop/staging --php-version 8.4 --wait")
                 .example("Let staging send mail", "vt sites configure shop/staging --mail on --wait");
+        sites.add("move", MoveCommand::new)
+                .example("Move a shop while it takes orders", "vt sites move shop --to web2 --wait");
         sites.add("reset", SiteCommands.Reset::new);
         sites.add("delete", SiteCommands.Delete::new);
         sites.addParent("envs", "Manage staging environments and clones", SiteCli::addEnvCommands);

@@ -1,5 +1,7 @@
 package dev.vt.control.sites;
 
+import dev.vt.control.sites.move.MoveFeature;
+
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.backup.ServerFiles;
@@ -140,6 +142,7 @@ public final class SitesDomain {
         features.add(new DomainFeature(context, hosts, envs, settings, jobs, lifecycle, requests, shell));
         features.add(new ToolsFeature(context, hosts, envs, jobs, lifecycle, shell));
         features.add(new PromotionFeature(context.clock(), config, hosts, envs, jobs, backups, releases));
+        features.add(new MoveFeature(context, hosts, sites, envs, jobs, backups, lifecycle));
         features.add(queue);
 
         SiteReleaseFeature releaseFeature = new SiteReleaseFeature(context, envs, releases);

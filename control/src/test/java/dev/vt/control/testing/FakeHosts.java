@@ -1,5 +1,7 @@
 package dev.vt.control.testing;
 
+import dev.vt.control.network.route.RouteDefinition.Target;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,7 +41,7 @@ public final class FakeHosts implements HostRunner {
     }
 
     /** @param name the name of a playbook, or the arguments of vt-site, such as {@code query logs} */
-    public record Invocation(String name, JsonNode request) {}
+    public record Invocation(String host, String name, JsonNode request) {}
 
     public static final String HEALTHY =
             "os=debian\nversion=12\nsystemd=yes\nroot=yes\npython=yes\nprovisioned=yes\nfree_kib=9000000\n";
@@ -47,6 +49,7 @@ public final class FakeHosts implements HostRunner {
     private final Map<String, Behavior> behaviors = new ConcurrentHashMap<>();
     private final Map<String, byte[]> streams = new ConcurrentHashMap<>();
     private final Map<String, byte[]> inbox = new ConcurrentHashMap<>();
+    private final Map<String, String> sshErrorsByHost = new ConcurrentHashMap<>();
     private final Set<String> held = ConcurrentHashMap.newKeySet();
     private final Set<String> cancelledJobs = ConcurrentHashMap.newKeySet();
     private final List<Invocation> invocations = new CopyOnWriteArrayList<>();
@@ -60,6 +63,7 @@ public final class FakeHosts implements HostRunner {
         streams.clear();
         inbox.clear();
         held.clear();
+        sshErrorsByHost.clear();
         invocations.clear();
         facts = HEALTHY;
         sshError = null;
@@ -95,6 +99,20 @@ public final class FakeHosts implements HostRunner {
     /** Makes ssh fail with this message; null lets it connect. */
     public void failConnections(@Nullable String message) {
         sshError = message;
+    }
+
+    /** Like the other {@code failConnections}, for the host of this name. */
+    public void failConnections(String host, @Nullable String message) {
+        sshErrorsByHost.compute(host, (_, _) -> message);
+    }
+
+    /** Returns what has run so far, in order, such as {@code web1 site_create}. */
+    public List<String> calls() {
+        return invocations.stream().map(call -> call.host() + " " + call.name()).toList();
+    }
+
+    public void forgetCalls() {
+        invocations.clear();
     }
 
     /** Sets the lines that the check of a host reads. */
@@ -136,7 +154,7 @@ public final class FakeHosts implements HostRunner {
         print(out, event("task_finished", "begin").put("status", "ok"));
         print(out, event("task_started", name));
         print(out, Json.object().put("event", "log").put("line", "running " + name));
-        invocations.add(new Invocation(name, json));
+        invocations.add(new Invocation(target.name(), name, json));
         ObjectNode finished = event("task_finished", name);
         try {
             while (held.contains(name)) {
@@ -173,7 +191,7 @@ public final class FakeHosts implements HostRunner {
             return 0;
         }
         try {
-            vtSite(argv.subList(argv.indexOf("/usr/local/sbin/vt-site") + 1, argv.size()), io);
+            vtSite(target, argv.subList(argv.indexOf("/usr/local/sbin/vt-site") + 1, argv.size()), io);
             return 0;
         } catch (HostException e) {
             print(io.err(), Json.object().set("error", RecordJson.write(e.failure())));
@@ -183,12 +201,12 @@ public final class FakeHosts implements HostRunner {
         }
     }
 
-    private void vtSite(List<String> arguments, Streams io) throws IOException {
+    private void vtSite(Target target, List<String> arguments, Streams io) throws IOException {
         String name = String.join(" ", arguments);
         byte[] input = io.in().readAllBytes();
         boolean hasRequest = Set.of("query", "send").contains(arguments.getFirst());
         JsonNode request = hasRequest ? Json.parse(input) : Json.object();
-        invocations.add(new Invocation(name, request));
+        invocations.add(new Invocation(target.name(), name, request));
         switch (arguments.getFirst()) {
             case "query" ->
                 print(io.out(), Json.object().set("result", behavior(name).run(request)));
@@ -201,7 +219,7 @@ public final class FakeHosts implements HostRunner {
 
     @Override
     public String hostKey(Target target) {
-        String error = sshError;
+        String error = sshErrorsByHost.getOrDefault(target.name(), sshError);
         if (error != null && !error.contains("Permission denied")) {
             throw new HostException(ConnectionFailures.ofSsh(target, error));
         }
@@ -209,7 +227,7 @@ public final class FakeHosts implements HostRunner {
     }
 
     private @Nullable String connectionError(Target target) {
-        return hostKey.equals(target.endpoint().hostKey()) ? sshError : "Host key verification failed.";
+        return hostKey.equals(target.endpoint().hostKey()) ? sshErrorsByHost.getOrDefault(target.name(), sshError) : "Host key verification failed.";
     }
 
     private Behavior behavior(String name) {

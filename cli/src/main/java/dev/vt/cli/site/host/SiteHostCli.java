@@ -53,6 +53,9 @@ public final class SiteHostCli implements ResourceProvider {
         hosts.add("check", SiteHostCommands.Check::new);
         hosts.add("provision", SiteHostCommands.Provision::new)
                 .example("Install nginx, PHP and MariaDB", "vt sites hosts provision web1 --wait");
+        hosts.add("recover", RecoverCommand::new)
+                .example("Show how old the backups are", "vt sites hosts recover web1 --dry-run")
+                .example("Restore the sites of web1 on web2", "vt sites hosts recover web1 --to web2 --wait");
         hosts.renamed("delete", "remove");
         hosts.add("remove", () -> new DeleteCommand(SITE_HOST))
                 .summary("Forget a host that has no sites; the machine is not changed");

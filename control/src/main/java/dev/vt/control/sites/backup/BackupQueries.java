@@ -1,5 +1,7 @@
 package dev.vt.control.sites.backup;
 
+import dev.vt.control.framework.resource.JsonColumns;
+
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import java.time.Instant;
@@ -21,10 +23,10 @@ final class BackupQueries extends ResourceQueries<SiteBackup> {
         return select("site_env_id = ? AND job_id = ?", envId, jobId).stream().findFirst();
     }
 
-    Optional<SiteBackup> newestFull(String envId) {
+    Optional<SiteBackup> newestWith(String envId, BackupScope part) {
         return select(
-                        "id = (SELECT id FROM site_backups WHERE site_env_id = ? AND scope = 'full' AND status = 'completed' ORDER BY taken_at DESC LIMIT 1)",
-                        envId)
+                        "id = (SELECT id FROM site_backups WHERE site_env_id = ? AND scope IN ('full', ?) AND status = 'completed' ORDER BY taken_at DESC LIMIT 1)",
+                        envId, JsonColumns.text(part))
                 .stream()
                 .findFirst();
     }

@@ -9,5 +9,6 @@ public enum BackupReason {
     RESTORE,
     IMPORT,
     REFRESH,
+    MOVE,
     DELETE
 }

@@ -39,7 +39,12 @@ public final class SiteBackups implements EnvListener {
 
     /** Returns the completed full backup of an environment that was taken last. */
     public Optional<SiteBackup> newestFull(SiteEnv env) {
-        return queries.newestFull(env.id());
+        return newestWith(env, BackupScope.FULL);
+    }
+
+    /** Returns the completed backup that was taken last among those that include this part. */
+    public Optional<SiteBackup> newestWith(SiteEnv env, BackupScope part) {
+        return queries.newestWith(env.id(), part);
     }
 
     /** @throws ProblemException {@code not_found}, or {@code backup_not_usable} unless the backup is completed */

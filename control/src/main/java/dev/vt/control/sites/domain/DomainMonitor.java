@@ -95,7 +95,7 @@ final class DomainMonitor implements Reconciler {
 
     private boolean isDue(SiteDomain domain, Instant now) {
         Duration waited = Duration.between(lastCheck(domain), now);
-        Duration age = Duration.between(domain.row().createdAt(), now);
+        Duration age = Duration.between(domain.row().updatedAt(), now);
         // The shorter of the two intervals needs no query.
         if (waited.compareTo(DomainPlanner.interval(domain.status(), true, age)) < 0) {
             return false;

@@ -73,6 +73,11 @@ final class SiteDomains extends ResourceQueries<SiteDomain> implements EnvListen
     }
 
     @Override
+    public void moved(Draft draft, SiteEnv env) {
+        ofEnv(env.id()).forEach(domain -> setStatus(draft, domain, DomainStatus.unchecked(domain.status().wantsTls())));
+    }
+
+    @Override
     public void deleted(Draft draft, SiteEnv env) {
         ofEnv(env.id()).forEach(domain -> delete(draft, domain));
     }

@@ -43,6 +43,9 @@ public sealed interface SiteEnvEvent {
     @EventType("site_env.expiry_changed")
     record ExpiryChanged(@Nullable Instant expiresAt) implements SiteEnvEvent {}
 
+    @EventType("site_env.moved")
+    record Moved(String hostId) implements SiteEnvEvent {}
+
     @EventType("site_env.deleted")
     record Deleted() implements SiteEnvEvent {}
 }

@@ -43,6 +43,7 @@ public final class SiteEnvProjection extends ResourceProjection<SiteEnvEvent> {
                 row.set("current_release_id", releaseId).update();
             case SiteEnvEvent.ExpiryChanged(var expiresAt) ->
                 row.set("expires_at", expiresAt).update();
+            case SiteEnvEvent.Moved(var hostId) -> row.set("host_id", hostId).update();
             case SiteEnvEvent.Deleted() -> row.delete();
         }
     }

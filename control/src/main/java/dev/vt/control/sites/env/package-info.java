@@ -3,7 +3,7 @@
  * host. The endpoints are in {@code sites.lifecycle}.
  *
  * <pre>
- * creating, cloning ──► active ◄──► cloning, deploying, restoring
+ * creating, cloning ──► active ◄──► cloning, deploying, restoring, moving
  *         │             ▲    │                 │
  *         ▼       reset │    └──► deleting     │ interrupted
  *       failed ─────────┘                      ▼

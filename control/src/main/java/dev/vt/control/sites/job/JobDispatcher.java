@@ -1,5 +1,10 @@
 package dev.vt.control.sites.job;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Comparator;
+import java.util.Optional;
+import dev.vt.control.sites.env.SiteEnv;
+
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.cluster.metric.Families;
@@ -73,8 +78,10 @@ final class JobDispatcher implements Reconciler, AutoCloseable {
             }
             waiting.put(job.id(), job);
         }
-        for (JobPlanner.Start start : JobPlanner.plan(
-                waiting.values().stream().map(job -> entry(job, now)).toList())) {
+        for (JobPlanner.Start start : JobPlanner.plan(waiting.values().stream()
+                .sorted(Comparator.comparing(this::precedence, Comparator.nullsLast(Comparator.<String>naturalOrder())))
+                .map(job -> entry(job, now))
+                .toList())) {
             outcomes.add(start(requireNonNull(waiting.get(start.jobId())), start.slot()));
         }
         return ReconcileReport.of(unfinished.size(), outcomes);
@@ -95,11 +102,18 @@ final class JobDispatcher implements Reconciler, AutoCloseable {
         return job.on().siteEnvId() != null && writer.liveEnv(job).isEmpty();
     }
 
+    /** Urgent jobs come first, those of older environments before the others: the ids of jobs that were queued together are in random order. */
+    private @Nullable String precedence(Job job) {
+        return jobs.kind(job).urgent() ? job.on().siteEnvId() : null;
+    }
+
     private JobPlanner.Entry entry(Job job, Instant now) {
         JobKind<?, ?> kind = jobs.kind(job);
+        Optional<SiteEnv> env = writer.liveEnv(job);
         return new JobPlanner.Entry(
                 job.id(),
-                job.on().hostId(),
+                writer.hostOf(job, env),
+                env.filter(_ -> kind.changesHost()).map(SiteEnv::hostId).orElse(null),
                 job.on().siteId(),
                 job.status() == JobStatus.RUNNING ? job.execution().slot() : null,
                 job.notBefore() == null || !job.notBefore().isAfter(now),

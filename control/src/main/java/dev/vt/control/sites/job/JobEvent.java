@@ -29,6 +29,10 @@ sealed interface JobEvent {
     @EventType("job.requeued")
     record Requeued(Failure error, Instant notBefore, int failures, boolean interrupted) implements JobEvent {}
 
+    /** The site has moved since the job was queued. */
+    @EventType("job.reassigned")
+    record Reassigned(String hostId) implements JobEvent {}
+
     @EventType("job.cancel_requested")
     record CancelRequested() implements JobEvent {}
 

@@ -58,6 +58,16 @@ public abstract class JobKind<P extends Record, R extends Record> {
         return false;
     }
 
+    /** Whether the job brings its site to the job's host. Any other job runs on the host that its environment has when it starts. */
+    protected boolean changesHost() {
+        return false;
+    }
+
+    /** Whether the job starts before those that were queued earlier. */
+    protected boolean urgent() {
+        return false;
+    }
+
     /** Whether the environment is as it was before the job, after the host reported this failure. */
     protected boolean leavesEnvIntact(Failure failure) {
         return !Set.of("rollback_failed", "step_interrupted", "host_error", Failure.INTERNAL)

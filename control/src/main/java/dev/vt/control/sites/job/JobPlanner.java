@@ -21,6 +21,7 @@ final class JobPlanner {
     /**
      * An unfinished job.
      *
+     * @param otherHostId a host that the job uses too, without a slot
      * @param siteId null for a job that needs its host to itself
      * @param slot set while it runs
      * @param due false while it waits for its next attempt
@@ -29,11 +30,18 @@ final class JobPlanner {
     record Entry(
             String id,
             String hostId,
+            @Nullable String otherHostId,
             @Nullable String siteId,
             @Nullable Integer slot,
             boolean due,
             boolean background,
-            boolean changesState) {}
+            boolean changesState) {
+        private boolean excludes(Entry other) {
+            return siteId == null
+                    ? hostId.equals(other.hostId) || hostId.equals(other.otherHostId)
+                    : siteId.equals(other.siteId);
+        }
+    }
 
     record Start(String jobId, int slot) {}
 
@@ -67,10 +75,7 @@ final class JobPlanner {
 
     private boolean fits(Entry job) {
         List<Entry> onHost = onHost(job);
-        boolean conflict = onHost.stream()
-                .anyMatch(other -> job.siteId() == null
-                        || other.siteId() == null
-                        || job.siteId().equals(other.siteId()));
+        boolean conflict = running.stream().anyMatch(other -> job.excludes(other) || other.excludes(job));
         boolean busy = running.size() >= MAX_RUNNING || onHost.size() >= HOST_SLOTS;
         boolean backgroundBusy = background(running) >= MAX_BACKGROUND || background(onHost) >= MAX_BACKGROUND_PER_HOST;
         return !conflict && !busy && !(job.background() && backgroundBusy);
@@ -80,7 +85,7 @@ final class JobPlanner {
         BitSet taken = new BitSet();
         onHost(job).forEach(other -> taken.set(requireNonNull(other.slot())));
         int slot = taken.nextClearBit(0);
-        running.add(new Entry(job.id(), job.hostId(), job.siteId(), slot, true, job.background(), job.changesState()));
+        running.add(new Entry(job.id(), job.hostId(), job.otherHostId(), job.siteId(), slot, true, job.background(), job.changesState()));
         return new Start(job.id(), slot);
     }
 

@@ -41,6 +41,7 @@ final class JobProjection extends ResourceProjection<JobEvent> {
                         .set("failures", failures)
                         .set("interrupted", interrupted)
                         .update();
+            case JobEvent.Reassigned(var hostId) -> row.set("host_id", hostId).update();
             case JobEvent.CancelRequested() -> row.set("cancel_requested", true).update();
             case JobEvent.Finished(var status, var error, var result, var interrupted) ->
                 status(row, status)

@@ -1,5 +1,9 @@
 package dev.vt.control.sites.job;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import java.util.Set;
+
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.sites.env.SiteEnv;
@@ -48,11 +52,27 @@ public final class JobRun {
     private final Job job;
     private final LogBuffer log;
     private final StopSignal signal;
+    private final String hostId;
+    private final Shared shared;
     private boolean claimedHost;
-    private boolean touchedHost;
     private int changedTasks;
 
+    /** What all views of an attempt know. */
+    private static final class Shared {
+        /** Whether the last contact with each host had a connection. */
+        final Map<String, Boolean> reached = new ConcurrentHashMap<>();
+
+        volatile boolean touchedHost;
+        volatile boolean leftEnvIntact;
+    }
+
     JobRun(JobServices services, Job job, LogBuffer log, StopSignal signal) {
+        this(services, job, log, signal, job.on().hostId(), new Shared());
+    }
+
+    private JobRun(JobServices services, Job job, LogBuffer log, StopSignal signal, String hostId, Shared shared) {
+        this.hostId = hostId;
+        this.shared = shared;
         this.services = services;
         this.job = job;
         this.log = log;
@@ -64,7 +84,22 @@ public final class JobRun {
     }
 
     public SiteHost host() {
-        return services.hosts().get(job.on().hostId());
+        return services.hosts().get(hostId);
+    }
+
+    /** Returns a view of this attempt that acts on another host. */
+    public JobRun on(String otherHostId) {
+        return new JobRun(services, job, log, signal, otherHostId, shared);
+    }
+
+    /** Returns a view of this attempt for work that must complete after a cancellation or a timeout. A lost lease still stops it. */
+    public JobRun uncancellable() {
+        return new JobRun(services, job, log, signal.uncancellable(), hostId, shared);
+    }
+
+    /** Reports that the job has undone its work, so that the environment is as it was however this attempt fails. */
+    public void leftEnvIntact() {
+        shared.leftEnvIntact = true;
     }
 
     /** Returns the job's environment as it is now. */
@@ -140,6 +175,11 @@ public final class JobRun {
         return playbookWith(name, request(params));
     }
 
+    /** Runs a playbook for another environment of the site. */
+    public HostResult playbook(SiteEnv env, String name, Record params) {
+        return playbookWith(name, request(env, params));
+    }
+
     public HostResult playbookWith(String name, HostRequest request) {
         requireRunning();
         HostRunner.Target target = services.shell().target(host());
@@ -153,9 +193,16 @@ public final class JobRun {
             exitCode = services.runner().playbook(target, name, request, lines, errors, new PlaybookStop());
         }
         claimedHost |= output.touchedHost();
-        touchedHost |= output.touchedHost() && !name.equals(BEGIN);
+        if (output.touchedHost() && !name.equals(BEGIN)) {
+            shared.touchedHost = true;
+        }
         changedTasks += output.changedTasks();
         Optional<Failure> failure = output.failure(exitCode, errors.text());
+        if (failure.filter(Failure::noConnection).isPresent()) {
+            shared.reached.put(hostId, false);
+        } else if (output.touchedHost()) {
+            shared.reached.put(hostId, true);
+        }
         if (failure.isPresent()) {
             throw new HostException(failure.get(), output.result());
         }
@@ -221,7 +268,16 @@ public final class JobRun {
 
     /** Whether a playbook of this attempt may have changed something. */
     boolean touchedHost() {
-        return touchedHost;
+        return shared.touchedHost;
+    }
+
+    boolean hasLeftEnvIntact() {
+        return shared.leftEnvIntact;
+    }
+
+    /** Returns whether the last playbook on each host had a connection. Empty unless the attempt has used a host besides the job's. */
+    Map<String, Boolean> reachedHosts() {
+        return Set.of(hostId).containsAll(shared.reached.keySet()) ? Map.of() : Map.copyOf(shared.reached);
     }
 
     void requireRunning() {

@@ -1,5 +1,7 @@
 package dev.vt.control.sites.job;
 
+import java.util.Map;
+
 import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.framework.resource.Draft;
@@ -144,7 +146,7 @@ final class JobWorker {
         }
         Failure failure = stop.orElse(reported);
         buffer.line(failure.code() + ": " + failure.message());
-        boolean settled = stop.isEmpty() && !failure.noConnection() && kind.leavesEnvIntact(failure);
+        boolean settled = run.hasLeftEnvIntact() || (stop.isEmpty() && !failure.noConnection() && kind.leavesEnvIntact(failure));
         AttemptEnd.HostState hostState = settled ? AttemptEnd.HostState.SETTLED : AttemptEnd.HostState.UNKNOWN;
         return new AttemptEnd.Failed(failure, result, run.touchedHost() ? hostState : AttemptEnd.HostState.UNTOUCHED);
     }
@@ -166,11 +168,19 @@ final class JobWorker {
         report(after);
         boolean noConnection =
                 end instanceof AttemptEnd.Failed failed && failed.failure().noConnection();
-        if (noConnection || run.touchedHost()) {
-            system(draft -> services.hosts().setReachable(draft, run.host(), !noConnection));
+        Map<String, Boolean> hosts = run.reachedHosts();
+        if (hosts.isEmpty()) {
+            leave(run, !noConnection, after);
         }
-        if (after.status().finished() && !noConnection) {
-            run.deleteFiles();
+        hosts.forEach((hostId, reached) -> leave(run.on(hostId), reached, after));
+    }
+
+    private void leave(JobRun host, boolean reached, Job after) {
+        if (!reached || host.touchedHost()) {
+            system(draft -> services.hosts().setReachable(draft, host.host(), reached));
+        }
+        if (after.status().finished() && reached) {
+            host.deleteFiles();
         }
     }
 

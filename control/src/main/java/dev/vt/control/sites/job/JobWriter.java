@@ -41,8 +41,12 @@ final class JobWriter {
     void start(Draft draft, Job job, int slot, String serverId) {
         Optional<SiteEnv> env = liveEnv(job);
         SiteState previous = job.attempt() == 0 ? env.map(SiteEnv::state).orElse(null) : null;
+        String hostId = hostOf(job, env);
         append(draft, job, new JobEvent.Started(job.attempt() + 1, slot, serverId, previous));
-        claims(job, slot).forEach(draft::require);
+        if (!hostId.equals(job.on().hostId())) {
+            draft.append(JobEvent.CODEC.encode(job.key(), job.owner(), new JobEvent.Reassigned(hostId)));
+        }
+        claims(job, hostId, slot).forEach(draft::require);
         renewLease(draft, job);
         JobKind<?, ?> kind = jobs.kind(job);
         env.ifPresent(target -> {
@@ -54,18 +58,24 @@ final class JobWriter {
         }
     }
 
-    static List<Precondition> claims(Job job, int slot) {
+    /** Returns the host on which the job runs, or will run. */
+    String hostOf(Job job, Optional<SiteEnv> env) {
+        boolean follows = job.status() == JobStatus.QUEUED && !jobs.kind(job).changesHost();
+        return env.filter(_ -> follows).map(SiteEnv::hostId).orElse(job.on().hostId());
+    }
+
+    static List<Precondition> claims(Job job, String hostId, int slot) {
         String siteId = job.on().siteId();
         if (siteId == null) {
             return IntStream.range(0, JobPlanner.HOST_SLOTS)
-                    .mapToObj(each -> slotClaim(job, each))
+                    .mapToObj(each -> slotClaim(job, hostId, each))
                     .toList();
         }
-        return List.of(new Precondition.Claim("site_job", siteId, job.key()), slotClaim(job, slot));
+        return List.of(new Precondition.Claim("site_job", siteId, job.key()), slotClaim(job, hostId, slot));
     }
 
-    private static Precondition slotClaim(Job job, int slot) {
-        return new Precondition.Claim("site_host_slot", job.on().hostId() + "/" + slot, job.key());
+    private static Precondition slotClaim(Job job, String hostId, int slot) {
+        return new Precondition.Claim("site_host_slot", hostId + "/" + slot, job.key());
     }
 
     /** Ends the running attempt, and returns the event that does so. */

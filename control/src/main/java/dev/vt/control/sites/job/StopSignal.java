@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class StopSignal {
     private final Clock clock;
     private final Instant start;
+    private final @Nullable StopSignal parent;
     private Duration timeout;
     private Duration silence;
     private Instant progress;
@@ -20,11 +21,21 @@ final class StopSignal {
     private boolean abandoned;
 
     StopSignal(Clock clock, Duration timeout, Duration silence) {
+        this(clock, timeout, silence, null);
+    }
+
+    private StopSignal(Clock clock, Duration timeout, Duration silence, @Nullable StopSignal parent) {
+        this.parent = parent;
         this.clock = clock;
         this.start = clock.instant();
         this.progress = start;
         this.timeout = timeout;
         this.silence = silence;
+    }
+
+    /** Returns a signal whose time limits start now, and that ignores a cancellation. It is abandoned with this one. */
+    synchronized StopSignal uncancellable() {
+        return new StopSignal(clock, timeout, silence, this);
     }
 
     synchronized void progress() {
@@ -46,11 +57,11 @@ final class StopSignal {
     }
 
     synchronized boolean abandoned() {
-        return abandoned;
+        return abandoned || (parent != null && parent.abandoned());
     }
 
     synchronized boolean stopped() {
-        return abandoned || reason().isPresent();
+        return abandoned() || reason().isPresent();
     }
 
     /** Returns why the job must stop, also on the host. */

@@ -72,6 +72,11 @@ public final class EnvLifecycle {
         listeners.forEach(listener -> listener.filled(draft, job, env, releaseId, result));
     }
 
+    /** Lets the features forget what they knew from the environment's previous host. */
+    public void moved(Draft draft, SiteEnv env) {
+        listeners.forEach(listener -> listener.moved(draft, env));
+    }
+
     public EnvCreation creation() {
         return creation;
     }

@@ -23,6 +23,9 @@ public interface EnvListener {
      */
     default void filled(Draft draft, Job job, SiteEnv env, String releaseId, HostResult result) {}
 
+    /** The environment is on another host, or on a reinstalled one. */
+    default void moved(Draft draft, SiteEnv env) {}
+
     /** Runs in the job that deletes an installed environment, unless the user declined the final backup. A failure stops the deletion. */
     default void beforeDelete(JobRun run, SiteEnv env) {}
 

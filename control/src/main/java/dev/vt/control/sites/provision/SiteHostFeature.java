@@ -216,7 +216,7 @@ public final class SiteHostFeature extends ResourceFeature<SiteHost, SiteHostEve
                 sites.onHost(host.id()).stream().map(Site::name).limit(5).toList();
         if (!remaining.isEmpty()) {
             draft.refuse(Problem.of(ErrorCode.HAS_CHILDREN, "the host still has sites: " + String.join(", ", remaining))
-                    .withHint("vt sites delete " + remaining.getFirst()));
+                    .withHint("vt sites move " + remaining.getFirst() + " --to HOST --wait"));
         }
         jobs.unfinishedOnHost(host.id()).stream()
                 .filter(job -> job.status() == JobStatus.RUNNING)

@@ -45,15 +45,16 @@ public final class SiteReleaseFeature extends ResourceFeature<SiteRelease, SiteR
         if (retained != null) {
             releases.recordPruned(draft, job, retained);
         }
+        String backupId = job.params().path(job.type().equals("site_recover") ? "files_backup_id" : "backup_id").textValue();
         switch (job.type()) {
-            case "env_restore" ->
+            case String _ when backupId != null ->
                 releases.recordInstalled(
                         draft,
                         job,
                         releaseId,
                         ReleaseKind.RESTORE,
                         ReleaseSource.of(
-                                "backup " + job.params().path("backup_id").asText()));
+                                "backup " + backupId));
             case "site_import" ->
                 releases.recordInstalled(
                         draft,

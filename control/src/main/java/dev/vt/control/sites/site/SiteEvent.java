@@ -14,6 +14,13 @@ public sealed interface SiteEvent {
     @EventType("site.state_changed")
     record StateChanged(SiteState state) implements SiteEvent {}
 
+    /** It changes nothing, but its feature level delays moves until every server knows the state {@code moving}. */
+    @EventType("site.move_requested")
+    record MoveRequested(String hostId) implements SiteEvent {}
+
+    @EventType("site.moved")
+    record Moved(String hostId) implements SiteEvent {}
+
     @EventType("site.deleted")
     record Deleted() implements SiteEvent {}
 }

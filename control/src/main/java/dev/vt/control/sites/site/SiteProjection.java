@@ -20,6 +20,8 @@ public final class SiteProjection extends ResourceProjection<SiteEvent> {
                         .insert();
             case SiteEvent.StateChanged(var state) ->
                 row.set("state", JsonColumns.text(state)).update();
+            case SiteEvent.MoveRequested _ -> row.update();
+            case SiteEvent.Moved(var hostId) -> row.set("host_id", hostId).update();
             case SiteEvent.Deleted() -> row.delete();
         }
     }

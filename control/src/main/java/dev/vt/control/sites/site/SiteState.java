@@ -7,6 +7,7 @@ public enum SiteState {
     CLONING,
     DEPLOYING,
     RESTORING,
+    MOVING,
     DELETING,
     /** The creation failed, or a job ended without confirming the state of the host. A reset makes it active. */
     FAILED

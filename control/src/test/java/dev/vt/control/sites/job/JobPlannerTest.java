@@ -13,16 +13,16 @@ import org.junit.jupiter.api.Test;
 
 class JobPlannerTest {
     private static JobPlanner.Entry queued(String id, @Nullable String site) {
-        return new JobPlanner.Entry(id, "web1", site, null, true, false, false);
+        return new JobPlanner.Entry(id, "web1", null, site, null, true, false, false);
     }
 
     private static JobPlanner.Entry backup(String id, String site) {
-        return new JobPlanner.Entry(id, "web1", site, null, true, true, false);
+        return new JobPlanner.Entry(id, "web1", null, site, null, true, true, false);
     }
 
     private static JobPlanner.Entry running(JobPlanner.Entry job, int slot) {
         return new JobPlanner.Entry(
-                job.id(), job.hostId(), job.siteId(), slot, true, job.background(), job.changesState());
+                job.id(), job.hostId(), job.otherHostId(), job.siteId(), slot, true, job.background(), job.changesState());
     }
 
     private static List<String> started(JobPlanner.Entry... jobs) {
@@ -39,9 +39,16 @@ class JobPlannerTest {
 
     @Test
     void provisioningHasItsHostToItself() {
-        JobPlanner.Entry elsewhere = new JobPlanner.Entry("3", "web2", "blog", null, true, false, false);
+        JobPlanner.Entry elsewhere = new JobPlanner.Entry("3", "web2", null, "blog", null, true, false, false);
         assertThat(started(queued("1", null), queued("2", "shop"), elsewhere)).containsExactly("1", "3");
         assertThat(started(running(queued("1", "shop"), 0), queued("2", null))).isEmpty();
+    }
+
+    @Test
+    void aMoveAndTheProvisioningOfThePreviousHostExcludeEachOther() {
+        JobPlanner.Entry move = new JobPlanner.Entry("2", "web2", "web1", "shop", null, true, false, true);
+        assertThat(started(queued("1", null), move)).containsExactly("1");
+        assertThat(started(running(move, 0), queued("3", null), queued("4", "shop"), queued("5", "blog"))).containsExactly("5");
     }
 
     @Test
@@ -54,9 +61,9 @@ class JobPlannerTest {
 
     @Test
     void onlyAJobThatChangesTheStateHoldsItsPlaceBetweenAttempts() {
-        assertThat(started(new JobPlanner.Entry("1", "web1", "shop", null, false, false, true), queued("2", "shop")))
+        assertThat(started(new JobPlanner.Entry("1", "web1", null, "shop", null, false, false, true), queued("2", "shop")))
                 .isEmpty();
-        assertThat(started(new JobPlanner.Entry("1", "web1", "shop", null, false, false, false), queued("2", "shop")))
+        assertThat(started(new JobPlanner.Entry("1", "web1", null, "shop", null, false, false, false), queued("2", "shop")))
                 .containsExactly("2");
     }
 
@@ -69,7 +76,7 @@ class JobPlannerTest {
                 int site = random.nextInt(40);
                 jobs.add(new JobPlanner.Entry(
                         "job" + i,
-                        "web" + site % 2,
+                        "web" + site % 2, null,
                         site < 2 ? null : "site" + site,
                         null,
                         true,
