@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vt.eventlog.raft.MembershipException;
 import dev.vt.eventlog.Actor;
 import dev.vt.eventlog.AppendResult;
 import dev.vt.eventlog.ApplyHaltedException;
@@ -468,6 +469,30 @@ class RaftClusterTest {
         membership.promote(membership.current(), "srv_3", LIMIT);
         cluster().lead("srv_3");
         append(4, 6);
+        allEqual();
+    }
+
+    @Test
+    void theOnlyVoterIsElectedAgainWhileItPromotesAnObserver() throws InterruptedException {
+        start(1, 10_000, Step.Probe.NONE);
+        RaftCluster.Server first = cluster().lead("srv_1");
+        RaftCluster.Server second = cluster().join("srv_2");
+        RaftMembership membership = first.engine().membership();
+        membership.addObserver(membership.current(), "srv_2", second.address, LIMIT);
+        append(0, 2);
+        allEqual();
+
+        second.stop();
+        assertThatThrownBy(() -> membership.promote(membership.current(), "srv_2", RaftCluster.ELECTION))
+                .isInstanceOf(MembershipException.class);
+        RaftCluster.await("the joint membership", () -> membership.current().voters().size() == 2 ? true : null);
+        first.stop();
+        second.start(Step.Probe.NONE);
+        first.start(Step.Probe.NONE);
+
+        cluster().leadingServer();
+        append(2, 4);
+        cluster().lead("srv_2");
         allEqual();
     }
 

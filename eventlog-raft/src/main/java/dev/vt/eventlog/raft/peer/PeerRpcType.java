@@ -57,10 +57,11 @@ public final class PeerRpcType implements RpcType {
                 parameters.getNonNull(HEARTBEAT, Duration.class),
                 trust == null
                         ? PeerSockets.plain()
-                        : PeerSockets.tls(parameters.getNonNull(KEYS, X509ExtendedKeyManager.class), trust));
+                        : PeerSockets.tls(parameters.getNonNull(KEYS, X509ExtendedKeyManager.class), trust),
+ new DuplicateAppenders());
     }
 
-    private record Factory(RpcType type, InetSocketAddress address, Duration heartbeat, PeerSockets sockets)
+    private record Factory(RpcType type, InetSocketAddress address, Duration heartbeat, PeerSockets sockets, DuplicateAppenders duplicates)
             implements ServerFactory {
         @Override
         public RpcType getRpcType() {
@@ -74,6 +75,7 @@ public final class PeerRpcType implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+            duplicates.dropEarlier(state, follower.getId());
             return new PeerAppender(server, state, follower, heartbeat);
         }
     }
