@@ -127,7 +127,9 @@ step_move() {
   expect_market
   expect_equal "$(browse "$market_url/?address")" "192.0.2.$client_host" "the visitor's address"
   expect_response 401 "$(site_field market/staging .url)/"
-  expect_within 120 prints "resolves to 192.0.2.$site_host, which is not" operator sites domains list market
+  expect_within 120 prints "$market_domain +primary +wrong +active" operator sites domains list market
+  show 0 sites domains list market
+  expect_text "$work/all" "$market_domain A 192.0.2.$second_site_host"
   expect_exit 0 at web2 on_site_host systemd-run --quiet --wait --pipe --property="$(at web2 on_site_host systemctl show --property=Environment certbot.service)" \
     certbot renew --force-renewal --no-random-sleep-on-renew
   show 0 sites drift market/staging

@@ -1,5 +1,6 @@
 package dev.vt.control.sites.domain;
 
+import java.util.Set;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ServerContext;
@@ -42,6 +43,9 @@ final class DomainMonitor implements Reconciler {
     /** A check that changes nothing appends no event. A new leader therefore starts from the time of the last change. */
     private final Map<String, Instant> checkedAt = new HashMap<>();
 
+    /** When a move last reset the status of a domain. It is then checked as often as a new one. */
+    private final Map<String, Instant> resetAt = new HashMap<>();
+
     DomainMonitor(
             ServerContext context,
             SiteDomains domains,
@@ -73,7 +77,9 @@ final class DomainMonitor implements Reconciler {
     public ReconcileReport reconcile() {
         Instant now = context.clock().instant();
         List<SiteDomain> all = domains.all();
-        checkedAt.keySet().retainAll(all.stream().map(SiteDomain::id).collect(Collectors.toSet()));
+        Set<String> ids = all.stream().map(SiteDomain::id).collect(Collectors.toSet());
+        checkedAt.keySet().retainAll(ids);
+        resetAt.keySet().retainAll(ids);
         List<SiteDomain> due = all.stream()
                 .filter(domain -> isDue(domain, now))
                 .sorted(Comparator.comparing(this::lastCheck))
@@ -95,7 +101,10 @@ final class DomainMonitor implements Reconciler {
 
     private boolean isDue(SiteDomain domain, Instant now) {
         Duration waited = Duration.between(lastCheck(domain), now);
-        Duration age = Duration.between(domain.row().updatedAt(), now);
+        if (domain.status().dns() == DomainStatus.Dns.UNKNOWN) {
+            resetAt.put(domain.id(), domain.row().updatedAt());
+        }
+        Duration age = Duration.between(resetAt.getOrDefault(domain.id(), domain.row().createdAt()), now);
         // The shorter of the two intervals needs no query.
         if (waited.compareTo(DomainPlanner.interval(domain.status(), true, age)) < 0) {
             return false;

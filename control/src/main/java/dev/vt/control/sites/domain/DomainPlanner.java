@@ -58,7 +58,7 @@ final class DomainPlanner {
     }
 
     /**
-     * Returns the time between two checks. A domain that is new or has just changed is checked often, because its owner is probably editing DNS.
+     * Returns the time between two checks. A new domain is checked often, because its owner is probably editing DNS.
      *
      * @param workRemains whether a job was needed at the last check, and still is
      */
