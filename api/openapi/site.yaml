@@ -90,7 +90,7 @@ components:
         name: { type: string }
         host_id: { $ref: "#/components/schemas/Id" }
         production_env_id: { $ref: "#/components/schemas/Id" }
-        state: { enum: [creating, active, cloning, deploying, restoring, moving, deleting, failed] }
+        state: { enum: [creating, active, cloning, deploying, restoring, deleting, failed] }
       required: [id, resource_version, created_at, updated_at, name, host_id, production_env_id, state, org_id]
     SiteOverview:
       type: object

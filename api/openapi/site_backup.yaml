@@ -86,7 +86,7 @@ components:
         site_env_id: { $ref: "#/components/schemas/Id" }
         target: { type: string, description: "The environment's name on the command line." }
         scope: { enum: [db, files, full] }
-        reason: { enum: [manual, scheduled, update, promote, restore, import, refresh, move, delete] }
+        reason: { enum: [manual, scheduled, update, promote, restore, import, refresh, delete] }
         status: { enum: [pending, running, completed, failed, expired] }
         job_id: { $ref: "#/components/schemas/Id" }
         store: { type: string, description: "A name from backup.stores, or server:ID for the data directory of that server." }

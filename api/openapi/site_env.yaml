@@ -311,7 +311,7 @@ components:
         deleted_at: { $ref: "#/components/schemas/Time" }
         name: { type: string }
         kind: { enum: [production, staging, clone] }
-        state: { enum: [creating, active, cloning, deploying, restoring, moving, deleting, failed] }
+        state: { enum: [creating, active, cloning, deploying, restoring, deleting, failed] }
         site_id: { $ref: "#/components/schemas/Id" }
         site_name: { type: string }
         host_id: { $ref: "#/components/schemas/Id" }

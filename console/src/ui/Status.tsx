@@ -5,7 +5,7 @@ export type Tone = 'good' | 'warn' | 'bad' | 'info' | 'neutral';
 
 const WORDS: Record<Exclude<Tone, 'neutral'>, string> = {
   good: 'active allowed applied attached available completed connected converged healthy issued leader ok online ready running serving succeeded valid',
-  info: 'booting creating deleting deploying in_progress issuing migrating moving pending progressing provisioning queued restoring rolling scheduled starting stopping',
+  info: 'booting creating deleting deploying in_progress issuing migrating pending progressing provisioning queued restoring rolling scheduled starting stopping',
   warn: 'cordoned degraded draining expiring paused rolled_back rolling_back stale suspect unknown unschedulable waiting',
   bad: 'crashed denied error expired failed failing fenced halted lost offline unavailable unhealthy unreachable',
 };

@@ -124,7 +124,10 @@ final class SiteGoldens extends GoldenCases {
         text(
                 "sites-configure-default-php",
                 "sites configure shop --php-version default",
-                succeeds("PATCH " + O + "/site-envs/" + PRODUCTION + "/settings", "site_envs.configure", "env_configure"));
+                succeeds(
+                        "PATCH " + O + "/site-envs/" + PRODUCTION + "/settings",
+                        "site_envs.configure",
+                        "env_configure"));
         text("sites-configure-bad-php", "sites configure shop --php-version 8.4.1");
         text("sites-delete-unconfirmed", "sites delete shop", SiteGoldens::shop);
         text("sites-delete-env", "sites delete shop/staging --yes");

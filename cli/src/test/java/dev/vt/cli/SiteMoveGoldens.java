@@ -18,7 +18,10 @@ final class SiteMoveGoldens extends GoldenCases {
 
     private static void recoverable(StubApi api) {
         String queued = job("site_recover", "queued", "");
-        String done = job("site_recover", "succeeded", ",\"result\":{\"outcome\":\"restored\",\"warnings\":[\"the backup has no salts\"]}");
+        String done = job(
+                "site_recover",
+                "succeeded",
+                ",\"result\":{\"outcome\":\"restored\",\"warnings\":[\"the backup has no salts\"]}");
         queues(api, "POST " + SITE + "/recover", "sites.recover", queued, done)
                 .on("GET " + HOST + "/recovery", PLAN)
                 .on("GET " + O + "/jobs", page(queued));
@@ -30,7 +33,12 @@ final class SiteMoveGoldens extends GoldenCases {
         text(
                 "sites-move",
                 "sites move shop --to web1 --wait",
-                api -> queues(api, "POST " + SITE + "/move", "sites.move", job("site_move", "queued", ""), job("site_move", "succeeded", MOVED)));
+                api -> queues(
+                        api,
+                        "POST " + SITE + "/move",
+                        "sites.move",
+                        job("site_move", "queued", ""),
+                        job("site_move", "succeeded", MOVED)));
         text("sites-move-one-environment", "sites move shop/staging --to web1");
         both("site-hosts-recover", "sites hosts recover web1 --yes --wait", SiteMoveGoldens::recoverable);
         text("site-hosts-recover-unconfirmed", "sites hosts recover web1", SiteMoveGoldens::recoverable);

@@ -1,20 +1,20 @@
 package dev.vt.cli.site;
 
-import java.util.ArrayList;
-import picocli.CommandLine.Command;
-import dev.vt.cli.resource.DescribeCommand;
-import dev.vt.cli.json.Doc;
-import dev.vt.cli.site.host.HostRef;
-import dev.vt.cli.site.job.JobWait;
-import java.util.List;
-import java.util.Map;
-import picocli.CommandLine.Mixin;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import dev.vt.cli.output.Receipt;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Receipt;
+import dev.vt.cli.resource.DescribeCommand;
+import dev.vt.cli.site.host.HostRef;
+import dev.vt.cli.site.job.JobWait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(name = "move", description = "Move a site and all its environments to another host, with a short write pause")
 @SuppressWarnings("NullAway.Init")
@@ -24,7 +24,11 @@ final class MoveCommand extends VtCommand {
     private record Job(Result result) {}
 
     private record Result(
-            String address, String previousHost, @Nullable Long pauseSeconds, List<String> hostnames, List<String> warnings) {}
+            String address,
+            String previousHost,
+            @Nullable Long pauseSeconds,
+            List<String> hostnames,
+            List<String> warnings) {}
 
     @Parameters(paramLabel = "SITE", description = "Name or ID of the site")
     private String name;
@@ -53,10 +57,12 @@ final class MoveCommand extends VtCommand {
                 activity);
         return wait.finish(session, response, activity, job -> {
             Result result = job.as(Job.class).result();
-            String pause = result.pauseSeconds() == null ? "" : "; writes were paused for " + result.pauseSeconds() + " s";
+            String pause =
+                    result.pauseSeconds() == null ? "" : "; writes were paused for " + result.pauseSeconds() + " s";
             List<String> warnings = new ArrayList<>(result.warnings());
-            warnings.add("host " + result.previousHost() + " forwards visitors; before you shut it down, point these names at "
-                    + result.address() + ": " + String.join(", ", result.hostnames()));
+            warnings.add("host " + result.previousHost()
+                    + " forwards visitors; before you shut it down, point these names at " + result.address() + ": "
+                    + String.join(", ", result.hostnames()));
             return JobWait.receipt(
                             session,
                             JobWait.withResource(response, job),

@@ -137,7 +137,8 @@ final class SiteCommands {
 
         @Override
         protected int run(Session session) {
-            Doc env = PhpVersion.addTo(session, SiteEnvRef.resolve(session, name).env());
+            Doc env =
+                    PhpVersion.addTo(session, SiteEnvRef.resolve(session, name).env());
             return DescribeCommand.describe(session, SiteCli.SITE_ENV, env, 0);
         }
     }

@@ -1,7 +1,5 @@
 package dev.vt.control.sites;
 
-import dev.vt.control.sites.move.MoveFeature;
-
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.backup.ServerFiles;
@@ -35,6 +33,7 @@ import dev.vt.control.sites.job.Jobs;
 import dev.vt.control.sites.lifecycle.EnvLifecycle;
 import dev.vt.control.sites.lifecycle.SiteEnvFeature;
 import dev.vt.control.sites.lifecycle.SiteFeature;
+import dev.vt.control.sites.move.MoveFeature;
 import dev.vt.control.sites.promotion.PromotionFeature;
 import dev.vt.control.sites.provision.HostConfigureJob;
 import dev.vt.control.sites.provision.SiteHostFeature;

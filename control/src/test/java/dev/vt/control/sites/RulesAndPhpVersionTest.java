@@ -80,9 +80,12 @@ class RulesAndPhpVersionTest {
         TestReply loop = client.post(env + "/rules", json("{'redirects': [{'path': '/b', 'to': '/a'}]}"));
         assertThat(loop.json().toString()).contains("invalid_argument", "/a to /b, /b to /a");
         assertThat(configure("{'rules': {'denied_paths': ['/']}}").code()).isEqualTo("invalid_argument");
-        assertThat(client.post(env + "/rules", json("{'headers': [{'name': 'X-A'}, null]}")).code())
+        assertThat(client.post(env + "/rules", json("{'headers': [{'name': 'X-A'}, null]}"))
+                        .code())
                 .isEqualTo("invalid_argument");
-        assertThat(client.post(env + "/rules/remove", json("{'redirects': ['/a', '/z']}")).json().toString())
+        assertThat(client.post(env + "/rules/remove", json("{'redirects': ['/a', '/z']}"))
+                        .json()
+                        .toString())
                 .contains("shop has no redirect of '/z'");
         assertThat(sites.get(env)).isEqualTo(before);
     }
@@ -94,7 +97,9 @@ class RulesAndPhpVersionTest {
                 .isEqualTo(json("{'default_version': '8.2', 'offered': ['8.2', '8.4', '8.10'], 'installed': ['8.2']}"));
         assertThat(configure("{'php_version': '8.3'}").json().toString())
                 .contains("host web1 offers PHP 8.2, 8.4, 8.10, but not 8.3", "php8.3-fpm");
-        assertThat(client.post(sites.org() + "/sites", json("{'name': 'old', 'php_version': '7.4'}")).json().toString())
+        assertThat(client.post(sites.org() + "/sites", json("{'name': 'old', 'php_version': '7.4'}"))
+                        .json()
+                        .toString())
                 .contains("vt needs PHP 8.1 or later");
 
         sites.succeed(client.post(sites.org() + "/sites", json("{'name': 'new', 'php_version': '8.4'}")));

@@ -1,12 +1,11 @@
 package dev.vt.control.testing;
 
-import dev.vt.control.network.route.RouteDefinition.Target;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.network.route.RouteDefinition.Target;
 import dev.vt.control.sites.host.SshKeys;
 import dev.vt.control.sites.remote.ConnectionFailures;
 import dev.vt.control.sites.remote.Failure;
@@ -227,7 +226,9 @@ public final class FakeHosts implements HostRunner {
     }
 
     private @Nullable String connectionError(Target target) {
-        return hostKey.equals(target.endpoint().hostKey()) ? sshErrorsByHost.getOrDefault(target.name(), sshError) : "Host key verification failed.";
+        return hostKey.equals(target.endpoint().hostKey())
+                ? sshErrorsByHost.getOrDefault(target.name(), sshError)
+                : "Host key verification failed.";
     }
 
     private Behavior behavior(String name) {

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.vt.eventlog.raft.MembershipException;
 import dev.vt.eventlog.Actor;
 import dev.vt.eventlog.AppendResult;
 import dev.vt.eventlog.ApplyHaltedException;
@@ -19,6 +18,7 @@ import dev.vt.eventlog.Verification;
 import dev.vt.eventlog.ViewDigests;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.raft.Membership;
+import dev.vt.eventlog.raft.MembershipException;
 import dev.vt.eventlog.raft.RaftMembership;
 import dev.vt.testkit.TestClock;
 import dev.vt.testkit.TestDatabase;
@@ -485,7 +485,8 @@ class RaftClusterTest {
         second.stop();
         assertThatThrownBy(() -> membership.promote(membership.current(), "srv_2", RaftCluster.ELECTION))
                 .isInstanceOf(MembershipException.class);
-        RaftCluster.await("the joint membership", () -> membership.current().voters().size() == 2 ? true : null);
+        RaftCluster.await(
+                "the joint membership", () -> membership.current().voters().size() == 2 ? true : null);
         first.stop();
         second.start(Step.Probe.NONE);
         first.start(Step.Probe.NONE);

@@ -1,8 +1,7 @@
 package dev.vt.cli.site.host;
 
-import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.core.Session;
-
+import dev.vt.cli.resource.DescribeCommand;
 
 /** A site host that the user named. */
 public record HostRef(String id, String name, String address) {

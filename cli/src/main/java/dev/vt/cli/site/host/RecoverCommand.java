@@ -1,26 +1,27 @@
 package dev.vt.cli.site.host;
 
 import static java.util.Objects.requireNonNullElse;
-import java.util.Objects;
-import dev.vt.cli.http.ApiClient;
-import java.util.ArrayList;
-import picocli.CommandLine.Command;
-import dev.vt.cli.output.Confirm;
-import dev.vt.cli.json.Doc;
-import java.time.Instant;
-import dev.vt.cli.site.job.JobWait;
-import java.util.List;
-import java.util.Map;
-import picocli.CommandLine.Mixin;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
-import dev.vt.cli.output.Outcome;
-import picocli.CommandLine.Parameters;
+
 import dev.vt.cli.core.Session;
+import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.http.ApiClient;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Confirm;
+import dev.vt.cli.output.Outcome;
 import dev.vt.cli.output.Table;
 import dev.vt.cli.output.Text;
+import dev.vt.cli.site.job.JobWait;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import dev.vt.cli.core.VtCommand;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
         name = "recover",
@@ -46,7 +47,12 @@ final class RecoverCommand extends VtCommand {
     private record Queued(Job resource) {}
 
     private record Job(
-            String id, String target, String status, @Nullable Instant createdAt, @Nullable Failure error, Result result) {}
+            String id,
+            String target,
+            String status,
+            @Nullable Instant createdAt,
+            @Nullable Failure error,
+            Result result) {}
 
     private record Failure(String message, @Nullable String fix) {}
 
@@ -65,7 +71,8 @@ final class RecoverCommand extends VtCommand {
     @Option(
             names = "--to",
             paramLabel = "HOST",
-            description = "The host that takes the sites (default: the same one, after it was reinstalled and provisioned)")
+            description =
+                    "The host that takes the sites (default: the same one, after it was reinstalled and provisioned)")
     private @Nullable String to;
 
     @Option(names = "--dry-run", description = "Only show the backups that would be restored")
@@ -101,7 +108,8 @@ final class RecoverCommand extends VtCommand {
         Confirm.byTyping(session, lost.name(), "recover the sites of " + lost.name() + " on " + target.name());
         // The server decides by the recorded status, which may be minutes old.
         String checking = "checking host " + lost.name();
-        session.api().mutate("POST", lost.path(session) + "/check", Map.of(), session.idempotencyKey("check"), checking);
+        session.api()
+                .mutate("POST", lost.path(session) + "/check", Map.of(), session.idempotencyKey("check"), checking);
         List<Line> lines = new ArrayList<>();
         List<Job> jobs = new ArrayList<>();
         for (Source site : sources.stream().filter(Source::production).toList()) {
@@ -141,7 +149,10 @@ final class RecoverCommand extends VtCommand {
                                 activity)
                         .as(Queued.class)
                         .resource();
-        return session.api().list(ApiClient.path(org + "/jobs", "site_id", site.siteId(), "type", "site_recover"), activity).stream()
+        return session
+                .api()
+                .list(ApiClient.path(org + "/jobs", "site_id", site.siteId(), "type", "site_recover"), activity)
+                .stream()
                 .map(job -> job.as(Job.class))
                 .filter(job -> Objects.equals(job.createdAt(), first.createdAt()))
                 .toList();
@@ -151,9 +162,15 @@ final class RecoverCommand extends VtCommand {
         Table table = new Table("ENVIRONMENT", "DATABASE", "FILES");
         for (Source source : sources) {
             if (source.databaseTakenAt() == null) {
-                table.row(source.target(), "no backup", source.production() ? "cannot be recovered" : "will be copied from its source");
+                table.row(
+                        source.target(),
+                        "no backup",
+                        source.production() ? "cannot be recovered" : "will be copied from its source");
             } else {
-                table.row(source.target(), Text.time(source.databaseTakenAt().toString()), Text.time(String.valueOf(source.filesTakenAt())));
+                table.row(
+                        source.target(),
+                        Text.time(source.databaseTakenAt().toString()),
+                        Text.time(String.valueOf(source.filesTakenAt())));
             }
         }
         return table;
@@ -161,7 +178,8 @@ final class RecoverCommand extends VtCommand {
 
     private static Line line(Job job) {
         if (job.status().equals("succeeded")) {
-            return new Line(job.target(), job.result().outcome(), job.id(), job.result().warnings());
+            return new Line(
+                    job.target(), job.result().outcome(), job.id(), job.result().warnings());
         }
         Failure error = job.error();
         List<String> notes = error == null
@@ -177,13 +195,21 @@ final class RecoverCommand extends VtCommand {
                     "items",
                     lines.stream()
                             .map(line -> new TreeMap<>(Map.of(
-                                    "target", line.target(), "result", line.result(), "job_id", line.jobId(), "notes", line.notes())))
+                                    "target",
+                                    line.target(),
+                                    "result",
+                                    line.result(),
+                                    "job_id",
+                                    line.jobId(),
+                                    "notes",
+                                    line.notes())))
                             .toList());
         } else if (!lines.isEmpty()) {
             Table table = new Table("ENVIRONMENT", "RESULT", "JOB");
             lines.forEach(line -> table.row(line.target(), line.result(), line.jobId()));
             table.print(session.out(), session.width());
-            lines.forEach(line -> line.notes().forEach(note -> session.out().println(Text.safe(line.target() + ": " + note))));
+            lines.forEach(line ->
+                    line.notes().forEach(note -> session.out().println(Text.safe(line.target() + ": " + note))));
         }
     }
 }

@@ -38,7 +38,10 @@ final class RuleCommands {
 
     /** The rules that are added and removed with the same flags. */
     abstract static class Edit extends EnvCommand {
-        @Option(names = "--deny", paramLabel = "PATH", description = "Path that answers 403, with those below it; repeatable")
+        @Option(
+                names = "--deny",
+                paramLabel = "PATH",
+                description = "Path that answers 403, with those below it; repeatable")
         private List<String> deniedPaths = new ArrayList<>();
 
         @Option(
@@ -85,9 +88,14 @@ final class RuleCommands {
         }
     }
 
-    @Command(name = "add", description = "Add rules; a redirect of the same path or a header of the same name is replaced")
+    @Command(
+            name = "add",
+            description = "Add rules; a redirect of the same path or a header of the same name is replaced")
     static final class Add extends Edit {
-        @Option(names = "--redirect", paramLabel = "PATH", description = "Path to redirect; end it with /* to include those below it")
+        @Option(
+                names = "--redirect",
+                paramLabel = "PATH",
+                description = "Path to redirect; end it with /* to include those below it")
         private @Nullable String redirect;
 
         @Option(
@@ -96,7 +104,10 @@ final class RuleCommands {
                 description = "Path or URL to redirect to; end it with /* to append the rest of the path")
         private @Nullable String to;
 
-        @Option(names = "--status", paramLabel = "CODE", description = "Status of the redirect: 301, 302, 307 or 308 (default: 301)")
+        @Option(
+                names = "--status",
+                paramLabel = "CODE",
+                description = "Status of the redirect: 301, 302, 307 or 308 (default: 301)")
         private @Nullable Integer status;
 
         @Option(names = "--header", paramLabel = "NAME:VALUE", description = "Header of every response; repeatable")
@@ -104,7 +115,11 @@ final class RuleCommands {
 
         @Override
         protected int run(Session session) {
-            return submit(session, "/rules", redirects(), headers.stream().map(this::header).toList());
+            return submit(
+                    session,
+                    "/rules",
+                    redirects(),
+                    headers.stream().map(this::header).toList());
         }
 
         private List<Map<String, Object>> redirects() {
@@ -154,11 +169,14 @@ final class RuleCommands {
             Table table = new Table("KIND", "NAME", "VALUE");
             rows.forEach(row -> table.row(row.kind(), row.name(), row.describe()));
             session.printList(
-                    "site_rule", rows.stream().map(Row::json).toList(), () -> table.print(session.out(), Integer.MAX_VALUE));
+                    "site_rule",
+                    rows.stream().map(Row::json).toList(),
+                    () -> table.print(session.out(), Integer.MAX_VALUE));
             if (env.settingsPending()) {
                 session.note("the latest change of the settings has not been applied to the host yet");
             }
-            if (!env.settings().pageCache() && rows.stream().anyMatch(row -> row.kind().startsWith("uncached"))) {
+            if (!env.settings().pageCache()
+                    && rows.stream().anyMatch(row -> row.kind().startsWith("uncached"))) {
                 session.note("the page cache of " + ref.label() + " is off, so nothing is cached");
             }
             return 0;

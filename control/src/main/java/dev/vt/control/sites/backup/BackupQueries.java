@@ -1,7 +1,6 @@
 package dev.vt.control.sites.backup;
 
 import dev.vt.control.framework.resource.JsonColumns;
-
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import java.time.Instant;
@@ -26,7 +25,8 @@ final class BackupQueries extends ResourceQueries<SiteBackup> {
     Optional<SiteBackup> newestWith(String envId, BackupScope part) {
         return select(
                         "id = (SELECT id FROM site_backups WHERE site_env_id = ? AND scope IN ('full', ?) AND status = 'completed' ORDER BY taken_at DESC LIMIT 1)",
-                        envId, JsonColumns.text(part))
+                        envId,
+                        JsonColumns.text(part))
                 .stream()
                 .findFirst();
     }

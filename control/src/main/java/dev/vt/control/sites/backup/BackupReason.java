@@ -9,6 +9,5 @@ public enum BackupReason {
     RESTORE,
     IMPORT,
     REFRESH,
-    MOVE,
     DELETE
 }

@@ -1,6 +1,5 @@
 package dev.vt.control.sites.domain;
 
-import java.util.Set;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ServerContext;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
@@ -104,7 +104,8 @@ final class DomainMonitor implements Reconciler {
         if (domain.status().dns() == DomainStatus.Dns.UNKNOWN) {
             resetAt.put(domain.id(), domain.row().updatedAt());
         }
-        Duration age = Duration.between(resetAt.getOrDefault(domain.id(), domain.row().createdAt()), now);
+        Duration age =
+                Duration.between(resetAt.getOrDefault(domain.id(), domain.row().createdAt()), now);
         // The shorter of the two intervals needs no query.
         if (waited.compareTo(DomainPlanner.interval(domain.status(), true, age)) < 0) {
             return false;

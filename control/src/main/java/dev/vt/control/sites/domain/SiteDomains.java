@@ -74,7 +74,9 @@ final class SiteDomains extends ResourceQueries<SiteDomain> implements EnvListen
 
     @Override
     public void moved(Draft draft, SiteEnv env) {
-        ofEnv(env.id()).forEach(domain -> setStatus(draft, domain, DomainStatus.unchecked(domain.status().wantsTls())));
+        ofEnv(env.id())
+                .forEach(domain -> setStatus(
+                        draft, domain, DomainStatus.unchecked(domain.status().wantsTls())));
     }
 
     @Override

@@ -25,7 +25,8 @@ public record EnvRules(
         @Doc("Names of cookies that bypass the page cache. A name may end with *.") @OmitEmpty
         List<@Text(max = 100) String> uncachedCookies,
 
-        @Doc("Names of tracking parameters that bypass the page cache, as all other parameters do. A name may end with *.")
+        @Doc(
+                "Names of tracking parameters that bypass the page cache, as all other parameters do. A name may end with *.")
         @OmitEmpty
         List<@Text(max = 100) String> uncachedParameters) {
     public static final EnvRules NONE = new EnvRules(List.of(), List.of(), List.of(), List.of(), List.of(), List.of());

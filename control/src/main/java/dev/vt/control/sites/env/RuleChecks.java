@@ -52,7 +52,11 @@ public final class RuleChecks {
     public void check(EnvRules rules) {
         list("redirects", rules.redirects(), MAX_REDIRECTS, redirect -> RulePath.key(redirect.path()));
         list("denied paths", rules.deniedPaths(), MAX_OF_OTHER_KINDS, RulePath::key);
-        list("headers", rules.headers(), MAX_OF_OTHER_KINDS, header -> header.name().toLowerCase(Locale.ROOT));
+        list(
+                "headers",
+                rules.headers(),
+                MAX_OF_OTHER_KINDS,
+                header -> header.name().toLowerCase(Locale.ROOT));
         list("uncached paths", rules.uncachedPaths(), MAX_OF_OTHER_KINDS, RulePath::key);
         list("uncached cookies", rules.uncachedCookies(), MAX_OF_OTHER_KINDS, name -> name);
         list("uncached parameters", rules.uncachedParameters(), MAX_OF_OTHER_KINDS, name -> name);
@@ -136,7 +140,10 @@ public final class RuleChecks {
                 RulePath.decode(path).length() <= RulePath.MAX_BYTES,
                 "'" + path + "' is longer than " + RulePath.MAX_BYTES + " bytes",
                 "shorten it with *");
-        require(path.indexOf('*') == path.lastIndexOf('*'), "'" + path + "' has more than one *", "add a rule for each case");
+        require(
+                path.indexOf('*') == path.lastIndexOf('*'),
+                "'" + path + "' has more than one *",
+                "add a rule for each case");
     }
 
     private static void notReserved(String path) {

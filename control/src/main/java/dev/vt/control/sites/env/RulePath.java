@@ -34,9 +34,8 @@ public final class RulePath {
 
     /** Whether denying {@code pattern} refuses a request for {@code path}. */
     static boolean covers(String pattern, String path) {
-        String literals = Arrays.stream(key(pattern).split("\\*", -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining(".*"));
+        String literals =
+                Arrays.stream(key(pattern).split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
         return Pattern.compile("(?i)(/index\\.php)?" + literals + "(/|$)")
                 .matcher(path)
                 .lookingAt();

@@ -3,7 +3,7 @@
  * host. The endpoints are in {@code sites.lifecycle}.
  *
  * <pre>
- * creating, cloning ──► active ◄──► cloning, deploying, restoring, moving
+ * creating, cloning ──► active ◄──► cloning, deploying, restoring
  *         │             ▲    │                 │
  *         ▼       reset │    └──► deleting     │ interrupted
  *       failed ─────────┘                      ▼

@@ -10,7 +10,8 @@ public record PhpVersions(
         @Doc("The version of the environments that have not chosen one.")
         String defaultVersion,
 
-        @Doc("The versions that an environment can choose: those from 8.1 on that are installed or in the package sources.")
+        @Doc(
+                "The versions that an environment can choose: those from 8.1 on that are installed or in the package sources.")
         List<String> offered,
 
         List<String> installed) {

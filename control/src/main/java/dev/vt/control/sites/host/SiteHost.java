@@ -34,7 +34,10 @@ public record SiteHost(
 
         HostStatus status,
         @Doc("The problems that the latest check found.") List<Finding> findings,
-        @Doc("Absent until a check has found PHP on the host.") @Nullable PhpVersions php,
+
+        @Doc("Absent until a check has found PHP on the host.") @Nullable
+        PhpVersions php,
+
         @Nullable Instant checkedAt,
         @Nullable Instant provisionedAt)
         implements Resource {
@@ -91,7 +94,8 @@ public record SiteHost(
                             .withHint(check));
         }
         if (!php.offered().contains(version)) {
-            String message = "host " + name + " offers PHP " + String.join(", ", php.offered()) + ", but not " + version;
+            String message =
+                    "host " + name + " offers PHP " + String.join(", ", php.offered()) + ", but not " + version;
             String fix = PhpVersions.rank(version) < PhpVersions.rank(PhpVersions.OLDEST)
                     ? "choose one of those; vt needs PHP " + PhpVersions.OLDEST + " or later"
                     : "choose one of those, or add an apt source with php" + version

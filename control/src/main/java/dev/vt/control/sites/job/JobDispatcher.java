@@ -1,10 +1,5 @@
 package dev.vt.control.sites.job;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Comparator;
-import java.util.Optional;
-import dev.vt.control.sites.env.SiteEnv;
-
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.cluster.metric.Families;
@@ -12,16 +7,20 @@ import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

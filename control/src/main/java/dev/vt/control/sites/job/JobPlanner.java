@@ -85,7 +85,15 @@ final class JobPlanner {
         BitSet taken = new BitSet();
         onHost(job).forEach(other -> taken.set(requireNonNull(other.slot())));
         int slot = taken.nextClearBit(0);
-        running.add(new Entry(job.id(), job.hostId(), job.otherHostId(), job.siteId(), slot, true, job.background(), job.changesState()));
+        running.add(new Entry(
+                job.id(),
+                job.hostId(),
+                job.otherHostId(),
+                job.siteId(),
+                slot,
+                true,
+                job.background(),
+                job.changesState()));
         return new Start(job.id(), slot);
     }
 

@@ -1,9 +1,5 @@
 package dev.vt.control.sites.job;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import java.util.Set;
-
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.sites.env.SiteEnv;
@@ -28,7 +24,10 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

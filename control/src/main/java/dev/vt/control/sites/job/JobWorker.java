@@ -1,7 +1,5 @@
 package dev.vt.control.sites.job;
 
-import java.util.Map;
-
 import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.framework.resource.Draft;
@@ -15,6 +13,7 @@ import dev.vt.control.sites.remote.HostShell;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -146,7 +145,8 @@ final class JobWorker {
         }
         Failure failure = stop.orElse(reported);
         buffer.line(failure.code() + ": " + failure.message());
-        boolean settled = run.hasLeftEnvIntact() || (stop.isEmpty() && !failure.noConnection() && kind.leavesEnvIntact(failure));
+        boolean settled =
+                run.hasLeftEnvIntact() || (stop.isEmpty() && !failure.noConnection() && kind.leavesEnvIntact(failure));
         AttemptEnd.HostState hostState = settled ? AttemptEnd.HostState.SETTLED : AttemptEnd.HostState.UNKNOWN;
         return new AttemptEnd.Failed(failure, result, run.touchedHost() ? hostState : AttemptEnd.HostState.UNTOUCHED);
     }

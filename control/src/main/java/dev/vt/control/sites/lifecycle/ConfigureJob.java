@@ -47,7 +47,8 @@ final class ConfigureJob extends JobKind<NoFields, EnvSettings> {
             envs.append(
                     draft.expect(env.key(), env.row().resourceVersion()),
                     env,
-                    new SiteEnvEvent.SettingsChanged(env.settings().withPhpVersion(retained.phpVersion()), changedSince));
+                    new SiteEnvEvent.SettingsChanged(
+                            env.settings().withPhpVersion(retained.phpVersion()), changedSince));
         }
     }
 

@@ -65,7 +65,13 @@ public final class EnvCreation {
      * @param domain may be null if the org has a preview domain
      * @param phpVersion null for the host's default
      */
-    public JobTarget site(Draft draft, OrgScope org, String name, @Nullable String hostId, @Nullable String domain, @Nullable String phpVersion) {
+    public JobTarget site(
+            Draft draft,
+            OrgScope org,
+            String name,
+            @Nullable String hostId,
+            @Nullable String domain,
+            @Nullable String phpVersion) {
         SiteHost host = host(org, hostId);
         if (phpVersion != null) {
             host.requirePhp(phpVersion);

@@ -49,9 +49,9 @@ record RuleEdits(SiteEnvs envs, Jobs jobs, EnvLifecycle lifecycle) {
             Map<String, T> byKey = byKey(rules);
             for (String removed : names) {
                 if (!byKey.containsKey(key.apply(removed))) {
-                    throw new ProblemException(
-                            Problem.of(ErrorCode.INVALID_ARGUMENT, env.label() + " has no " + noun + " '" + removed + "'")
-                                    .withHint("vt sites rules list " + env.label()));
+                    throw new ProblemException(Problem.of(
+                                    ErrorCode.INVALID_ARGUMENT, env.label() + " has no " + noun + " '" + removed + "'")
+                            .withHint("vt sites rules list " + env.label()));
                 }
             }
             names.stream().map(key).forEach(byKey::remove);

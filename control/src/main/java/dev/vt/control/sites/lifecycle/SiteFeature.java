@@ -144,7 +144,9 @@ public final class SiteFeature extends ResourceFeature<Site, SiteEvent> {
     }
 
     private void onCreate(Call call, Draft draft, Create body) {
-        JobTarget target = lifecycle.creation().site(draft, call.org(), body.name(), body.hostId(), body.domain(), body.phpVersion());
+        JobTarget target = lifecycle
+                .creation()
+                .site(draft, call.org(), body.name(), body.hostId(), body.domain(), body.phpVersion());
         String email = Optional.ofNullable(body.adminEmail())
                 .or(() -> emailOf.apply(call.caller()))
                 .orElseThrow(() -> new ProblemException(Problem.of(

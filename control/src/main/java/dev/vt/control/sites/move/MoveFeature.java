@@ -1,50 +1,52 @@
 package dev.vt.control.sites.move;
 
 import dev.vt.control.framework.http.Access;
-import dev.vt.control.sites.backup.BackupScope;
 import dev.vt.control.framework.http.Call;
-import java.util.Comparator;
-import dev.vt.control.framework.json.Schema.Doc;
-import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.http.Endpoint;
-import dev.vt.control.sites.env.EnvKind;
-import dev.vt.control.sites.lifecycle.EnvLifecycle;
-import dev.vt.kernel.ErrorCode;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.http.RequestReader;
+import dev.vt.control.framework.http.Signature;
+import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.sites.backup.BackupScope;
+import dev.vt.control.sites.backup.SiteBackup;
+import dev.vt.control.sites.backup.SiteBackups;
+import dev.vt.control.sites.env.EnvKind;
+import dev.vt.control.sites.env.SiteEnv;
+import dev.vt.control.sites.env.SiteEnvs;
 import dev.vt.control.sites.host.HostStatus;
-import java.time.Instant;
+import dev.vt.control.sites.host.SiteHost;
+import dev.vt.control.sites.host.SiteHosts;
 import dev.vt.control.sites.job.Job;
 import dev.vt.control.sites.job.JobKind;
 import dev.vt.control.sites.job.JobTarget;
 import dev.vt.control.sites.job.Jobs;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.vt.control.framework.json.Schema.OmitEmpty;
-import java.util.Optional;
-import dev.vt.kernel.Problem;
-import dev.vt.control.framework.resource.Reconciler;
-import dev.vt.control.framework.json.RecordJson;
-import dev.vt.control.framework.json.Schema.Ref;
-import dev.vt.control.framework.http.Reply;
-import dev.vt.control.framework.http.RequestReader;
-import dev.vt.control.framework.json.Schema;
-import dev.vt.control.framework.resource.ServerContext;
-import dev.vt.control.framework.http.Signature;
+import dev.vt.control.sites.lifecycle.EnvLifecycle;
 import dev.vt.control.sites.site.Site;
-import dev.vt.control.sites.backup.SiteBackup;
-import dev.vt.control.sites.backup.SiteBackups;
-import dev.vt.control.sites.env.SiteEnv;
-import dev.vt.control.sites.env.SiteEnvs;
 import dev.vt.control.sites.site.SiteEvent;
-import dev.vt.control.sites.host.SiteHost;
-import dev.vt.control.sites.host.SiteHosts;
 import dev.vt.control.sites.site.Sites;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the endpoints that move a site, and that recover the sites of a lost host. */
 public final class MoveFeature implements Feature {
     record Move(
             @Doc("The new host.") @Schema.Id("shost") String hostId,
-            @Doc("Do not back up the environments first.") @OmitEmpty boolean skipBackup) {}
+
+            @Doc("Do not back up the environments first.") @OmitEmpty
+            boolean skipBackup) {}
 
     record Recover(
             @Doc("Another host, or the site's own after it was reinstalled and provisioned.") @Schema.Id("shost")
@@ -53,11 +55,18 @@ public final class MoveFeature implements Feature {
     @Ref("SiteRecoverySource")
     record Source(
             @Schema.Id("site") String siteId,
-            @Doc("The environment's name on the command line.") String target,
+
+            @Doc("The environment's name on the command line.")
+            String target,
+
             EnvKind kind,
-            @Doc("When the newest backup of the database was taken. Absent unless the files have a backup too.") @Nullable
+
+            @Doc("When the newest backup of the database was taken. Absent unless the files have a backup too.")
+            @Nullable
             Instant databaseTakenAt,
+
             @Nullable Instant filesTakenAt,
+
             @Doc("A recovery of the environment that has not finished.") @Schema.Id("job") @Nullable
             String jobId) {}
 
@@ -154,7 +163,8 @@ public final class MoveFeature implements Feature {
             }
             SiteHost source = hosts.get(site.hostId());
             if (source.status() == HostStatus.UNREACHABLE) {
-                String message = "host " + source.name() + " was unreachable at its last check; if it is lost, recover its sites from their backups";
+                String message = "host " + source.name()
+                        + " was unreachable at its last check; if it is lost, recover its sites from their backups";
                 draft.refuse(Problem.of(ErrorCode.INVALID_STATE, message)
                         .withHint("vt sites hosts recover " + source.name() + " --to " + host.name() + " --dry-run"));
             }
@@ -176,7 +186,9 @@ public final class MoveFeature implements Feature {
             refuseIfUnfinished(draft, site, recoverJob);
             RecoverJob.obstacle(production, hosts.get(site.hostId()), host).ifPresent(draft::refuse);
             if (newest(production).isEmpty()) {
-                draft.refuse(Problem.of(ErrorCode.BACKUP_NOT_USABLE, site.name() + " has no backup of both its database and its files")
+                draft.refuse(Problem.of(
+                                ErrorCode.BACKUP_NOT_USABLE,
+                                site.name() + " has no backup of both its database and its files")
                         .withHint("vt sites backups list " + site.name()));
             }
             String jobId = enqueueRecovery(draft, host, production, null);
@@ -199,8 +211,8 @@ public final class MoveFeature implements Feature {
     private String enqueueRecovery(Draft draft, SiteHost host, SiteEnv env, @Nullable SiteEnv source) {
         String releaseId = draft.newId(SiteEnvs.RELEASE_PREFIX);
         Optional<Backups> from = newest(env);
-        RecoverJob.Params params = from.map(
-                        found -> new RecoverJob.Params(found.files().id(), found.database().id(), releaseId))
+        RecoverJob.Params params = from.map(found -> new RecoverJob.Params(
+                        found.files().id(), found.database().id(), releaseId))
                 .orElse(new RecoverJob.Params(null, null, releaseId));
         return jobs.enqueue(draft, recoverJob, env.orgId(), on(host, env, from.isPresent() ? null : source), params);
     }
@@ -224,12 +236,16 @@ public final class MoveFeature implements Feature {
                 env.kind(),
                 from.map(found -> found.database().takenAt()).orElse(null),
                 from.map(found -> found.files().takenAt()).orElse(null),
-                jobs.latest(env, recoverJob).filter(job -> job.finishedAt() == null).map(Job::id).orElse(null));
+                jobs.latest(env, recoverJob)
+                        .filter(job -> job.finishedAt() == null)
+                        .map(Job::id)
+                        .orElse(null));
     }
 
     private Optional<Backups> newest(SiteEnv env) {
         return backups.newestWith(env, BackupScope.DB)
-                .flatMap(database -> backups.newestWith(env, BackupScope.FILES).map(files -> new Backups(database, files)));
+                .flatMap(database ->
+                        backups.newestWith(env, BackupScope.FILES).map(files -> new Backups(database, files)));
     }
 
     private SiteHost target(Call call, Draft draft, String hostId) {
@@ -250,7 +266,8 @@ public final class MoveFeature implements Feature {
                 .findFirst()
                 .ifPresent(job -> draft.refuse(Problem.of(
                                 ErrorCode.INVALID_STATE,
-                                site.name() + " is already on its way to host " + hosts.get(job.on().hostId()).name())
+                                site.name() + " is already on its way to host "
+                                        + hosts.get(job.on().hostId()).name())
                         .withHint("vt sites jobs logs " + job.id() + " --follow")));
     }
 

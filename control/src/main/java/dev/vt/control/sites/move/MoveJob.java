@@ -1,25 +1,26 @@
 package dev.vt.control.sites.move;
 
 import static java.util.Objects.requireNonNull;
-import java.util.ArrayList;
+
 import dev.vt.control.sites.backup.BackupReason;
-import java.time.Clock;
-import java.time.Duration;
-import dev.vt.control.sites.remote.EnvSpec;
-import dev.vt.kernel.ErrorCode;
-import dev.vt.control.sites.remote.Failure;
-import dev.vt.control.sites.remote.HostException;
-import dev.vt.control.sites.job.JobKind;
-import dev.vt.control.sites.job.JobRun;
-import java.util.List;
-import dev.vt.control.sites.remote.NoFields;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.vt.kernel.Problem;
-import dev.vt.kernel.ProblemException;
 import dev.vt.control.sites.backup.SiteBackups;
 import dev.vt.control.sites.env.SiteEnv;
+import dev.vt.control.sites.job.JobKind;
+import dev.vt.control.sites.job.JobRun;
+import dev.vt.control.sites.remote.EnvSpec;
+import dev.vt.control.sites.remote.Failure;
+import dev.vt.control.sites.remote.HostException;
+import dev.vt.control.sites.remote.NoFields;
 import dev.vt.control.sites.site.SiteState;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Moves all environments of a site to the job's host. */
 final class MoveJob extends JobKind<MoveJob.Params, MoveJob.Result> {
@@ -57,13 +58,14 @@ final class MoveJob extends JobKind<MoveJob.Params, MoveJob.Result> {
                 .findFirst()
                 .map(env -> Problem.of(
                                 ErrorCode.INVALID_STATE,
-                                "the creation of " + env.label() + " did not succeed; repeat it, or delete the environment")
+                                "the creation of " + env.label()
+                                        + " did not succeed; repeat it, or delete the environment")
                         .withHint("vt sites reset " + env.label() + " --wait"));
     }
 
     @Override
     protected Optional<SiteState> stateWhileRunning() {
-        return Optional.of(SiteState.MOVING);
+        return Optional.of(SiteState.CLONING);
     }
 
     @Override
@@ -121,7 +123,7 @@ final class MoveJob extends JobKind<MoveJob.Params, MoveJob.Result> {
             List<SiteEnv> installed = all.stream().filter(SiteEnv::installed).toList();
             target.playbook(SiteCopy.DISCARD, new NoFields());
             if (!params.skipBackup()) {
-                installed.forEach(env -> backups.take(source, env, BackupReason.MOVE));
+                installed.forEach(env -> backups.take(source, env, BackupReason.MANUAL));
             }
             copy.run(installed);
         } catch (RuntimeException e) {

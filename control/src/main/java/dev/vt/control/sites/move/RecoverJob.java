@@ -1,38 +1,38 @@
 package dev.vt.control.sites.move;
 
 import static java.util.Objects.requireNonNull;
-import dev.vt.control.sites.backup.BackupScope;
+
+import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.sites.backup.BackupScope;
+import dev.vt.control.sites.backup.SiteBackup;
+import dev.vt.control.sites.backup.SiteBackups;
 import dev.vt.control.sites.env.EnvKind;
-import dev.vt.kernel.ErrorCode;
-import dev.vt.control.sites.remote.Failure;
-import dev.vt.control.sites.remote.HostException;
-import dev.vt.control.sites.remote.HostResult;
+import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.host.HostStatus;
+import dev.vt.control.sites.host.SiteHost;
 import dev.vt.control.sites.job.Job;
 import dev.vt.control.sites.job.JobKind;
 import dev.vt.control.sites.job.JobRun;
-import java.util.List;
+import dev.vt.control.sites.remote.Failure;
+import dev.vt.control.sites.remote.HostException;
+import dev.vt.control.sites.remote.HostResult;
 import dev.vt.control.sites.remote.NoFields;
-import org.jspecify.annotations.Nullable;
-import dev.vt.control.framework.json.Schema.OmitEmpty;
-import java.util.Optional;
-import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.sites.site.SiteState;
+import dev.vt.control.sites.upload.ProducedStream;
+import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
-import dev.vt.control.sites.upload.ProducedStream;
-import dev.vt.control.framework.json.RecordJson;
-import dev.vt.control.sites.backup.SiteBackup;
-import dev.vt.control.sites.backup.SiteBackups;
-import dev.vt.control.sites.env.SiteEnv;
-import dev.vt.control.sites.host.SiteHost;
-import dev.vt.control.sites.site.SiteState;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Gives the job's host an environment that it does not have. The job on production first moves the site's records there. */
 final class RecoverJob extends JobKind<RecoverJob.Params, RecoverJob.Result> {
     /** Without backups, the environment is copied from the job's source. */
-    record Params(
-            @Nullable String filesBackupId, @Nullable String databaseBackupId, String releaseId) {}
+    record Params(@Nullable String filesBackupId, @Nullable String databaseBackupId, String releaseId) {}
 
     enum Outcome {
         RESTORED,
@@ -47,7 +47,10 @@ final class RecoverJob extends JobKind<RecoverJob.Params, RecoverJob.Result> {
 
     /** @param databaseSha256 set if the database comes from a second backup */
     private record Restore(
-            String sha256, BackupScope scope, String releaseId, @Nullable String databaseSha256) {}
+            String sha256,
+            BackupScope scope,
+            String releaseId,
+            @Nullable String databaseSha256) {}
 
     private record Copy(String releaseId) {}
 
@@ -104,7 +107,9 @@ final class RecoverJob extends JobKind<RecoverJob.Params, RecoverJob.Result> {
         if (!env.hostId().equals(run.host().id())) {
             relocate(run, env);
         }
-        String present = run.query(env, "present_release", new NoFields()).as(Present.class).releaseId();
+        String present = run.query(env, "present_release", new NoFields())
+                .as(Present.class)
+                .releaseId();
         if (present != null && !present.equals(params.releaseId())) {
             run.log("host " + run.host().name() + " has " + env.label() + " already, so it is not replaced");
             run.playbook("env_reset", new Present(env.currentReleaseId()));

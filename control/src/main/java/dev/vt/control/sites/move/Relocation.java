@@ -1,22 +1,23 @@
 package dev.vt.control.sites.move;
 
 import static java.util.Objects.requireNonNull;
-import dev.vt.control.framework.resource.Draft;
-import dev.vt.control.sites.lifecycle.EnvLifecycle;
-import dev.vt.control.sites.job.Job;
-import dev.vt.control.sites.job.JobRun;
-import java.util.List;
-import dev.vt.eventlog.Precondition;
+
 import dev.vt.control.framework.http.Refusals;
-import dev.vt.control.sites.site.Site;
+import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.env.SiteEnvEvent;
 import dev.vt.control.sites.env.SiteEnvs;
-import dev.vt.control.sites.site.SiteEvent;
 import dev.vt.control.sites.host.SiteHost;
 import dev.vt.control.sites.host.SiteHostEvent;
 import dev.vt.control.sites.host.SiteHosts;
+import dev.vt.control.sites.job.Job;
+import dev.vt.control.sites.job.JobRun;
+import dev.vt.control.sites.lifecycle.EnvLifecycle;
+import dev.vt.control.sites.site.Site;
+import dev.vt.control.sites.site.SiteEvent;
 import dev.vt.control.sites.site.Sites;
+import dev.vt.eventlog.Precondition;
+import java.util.List;
 
 /** Records that a site is on the host of the running job. Thread-safe. */
 record Relocation(SiteHosts hosts, Sites sites, SiteEnvs envs, EnvLifecycle lifecycle) {

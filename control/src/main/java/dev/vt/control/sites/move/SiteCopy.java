@@ -1,17 +1,17 @@
 package dev.vt.control.sites.move;
 
-import java.util.ArrayList;
-import java.time.Clock;
-import dev.vt.control.sites.env.EnvKind;
-import java.time.Instant;
-import dev.vt.control.sites.job.JobRun;
-import java.util.List;
-import dev.vt.control.sites.remote.NoFields;
-import org.jspecify.annotations.Nullable;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
-import java.util.Optional;
-import dev.vt.control.sites.upload.ProducedStream;
+import dev.vt.control.sites.env.EnvKind;
 import dev.vt.control.sites.env.SiteEnv;
+import dev.vt.control.sites.job.JobRun;
+import dev.vt.control.sites.remote.NoFields;
+import dev.vt.control.sites.upload.ProducedStream;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Copies the environments of a site between two hosts, through this server, and leaves both sides paused. Runs on the job's thread. */
 final class SiteCopy {
@@ -22,12 +22,15 @@ final class SiteCopy {
 
     private record Prepare(long sizeBytes, String hostAddress) {}
 
-    private record Prepared(@OmitEmpty List<String> addresses, @OmitEmpty List<String> warnings) {}
+    private record Prepared(
+            @OmitEmpty List<String> addresses, @OmitEmpty List<String> warnings) {}
 
     private record Depart(List<String> targetAddresses, String hostAddress) {}
 
     private record Departed(
-            @OmitEmpty boolean healthy, @OmitEmpty List<String> forwarderAddresses, @OmitEmpty List<String> warnings) {}
+            @OmitEmpty boolean healthy,
+            @OmitEmpty List<String> forwarderAddresses,
+            @OmitEmpty List<String> warnings) {}
 
     private record Arrive(boolean healthy, List<String> forwarderAddresses) {}
 
@@ -64,7 +67,9 @@ final class SiteCopy {
             source.playbook(env, "move_pause", new NoFields());
             pausedSince = production ? clock.instant() : null;
             transfer(env, new Pass(true));
-            warnings.addAll(target.playbook(env, "move_arrive", arrive).as(Arrived.class).warnings());
+            warnings.addAll(target.playbook(env, "move_arrive", arrive)
+                    .as(Arrived.class)
+                    .warnings());
         }
         source.playbook("move_seal", new Seal(envs.stream().map(SiteEnv::id).toList()));
     }
@@ -84,11 +89,14 @@ final class SiteCopy {
     }
 
     private Arrive prepare(SiteEnv env) {
-        long size = source.query(env, "move_size", new NoFields()).as(DataSize.class).sizeBytes();
+        long size = source.query(env, "move_size", new NoFields())
+                .as(DataSize.class)
+                .sizeBytes();
         target.allowFor(size);
-        target.log("moving " + env.label() + ", " + Math.ceilDiv(size, 1 << 20) + " MiB, from host " + source.host().name()
-                + " to host " + target.host().name());
-        Prepared prepared = target.playbook(env, "move_prepare", new Prepare(size, address(target))).as(Prepared.class);
+        target.log("moving " + env.label() + ", " + Math.ceilDiv(size, 1 << 20) + " MiB, from host "
+                + source.host().name() + " to host " + target.host().name());
+        Prepared prepared = target.playbook(env, "move_prepare", new Prepare(size, address(target)))
+                .as(Prepared.class);
         Departed departed = source.playbook(env, "move_depart", new Depart(prepared.addresses(), address(source)))
                 .as(Departed.class);
         warnings.addAll(prepared.warnings());
@@ -97,8 +105,12 @@ final class SiteCopy {
     }
 
     private void transfer(SiteEnv env, Pass pass) {
-        target.log(pass.last() ? "copying the database and the remaining files" : "copying the files while the site serves");
-        try (ProducedStream stream = ProducedStream.start("site-move", (out, _) -> source.send(env, "move", pass, out))) {
+        target.log(
+                pass.last()
+                        ? "copying the database and the remaining files"
+                        : "copying the files while the site serves");
+        try (ProducedStream stream =
+                ProducedStream.start("site-move", (out, _) -> source.send(env, "move", pass, out))) {
             target.receive("environment", stream);
         }
     }

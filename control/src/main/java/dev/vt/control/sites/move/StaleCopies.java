@@ -1,27 +1,28 @@
 package dev.vt.control.sites.move;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.vt.control.framework.resource.Draft;
-import java.time.Duration;
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.sites.host.HostStatus;
-import java.time.Instant;
+import dev.vt.control.sites.host.SiteHost;
+import dev.vt.control.sites.host.SiteHosts;
 import dev.vt.control.sites.job.Job;
 import dev.vt.control.sites.job.JobKind;
 import dev.vt.control.sites.job.JobRun;
 import dev.vt.control.sites.job.JobStatus;
 import dev.vt.control.sites.job.Jobs;
-import java.util.List;
 import dev.vt.control.sites.remote.NoFields;
-import java.util.Optional;
-import dev.vt.control.framework.resource.ReconcileReport;
-import dev.vt.control.framework.resource.Reconciler;
-import dev.vt.control.framework.resource.ServerContext;
-import dev.vt.eventlog.SideOperation;
 import dev.vt.control.sites.site.Site;
-import dev.vt.control.sites.host.SiteHost;
-import dev.vt.control.sites.host.SiteHosts;
 import dev.vt.control.sites.site.Sites;
-import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.SideOperation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Pauses the sites on a lost host that returns after they were recovered elsewhere. They would otherwise take orders and run cron a second time.
@@ -70,9 +71,13 @@ final class StaleCopies implements Reconciler {
     public ReconcileReport reconcile() {
         Instant now = context.clock().instant();
         List<SystemMutations.Outcome> outcomes = hosts.all().stream()
-                .filter(host -> host.status() == HostStatus.ACTIVE && markOf(host.id()).isPresent())
-                .filter(host -> jobs.latest(host, fence).map(job -> allowsAnother(job, now)).orElse(true))
-                .map(host -> context.system().asSystem(name(), draft -> jobs.enqueue(draft, fence, host, new NoFields())))
+                .filter(host ->
+                        host.status() == HostStatus.ACTIVE && markOf(host.id()).isPresent())
+                .filter(host -> jobs.latest(host, fence)
+                        .map(job -> allowsAnother(job, now))
+                        .orElse(true))
+                .map(host ->
+                        context.system().asSystem(name(), draft -> jobs.enqueue(draft, fence, host, new NoFields())))
                 .toList();
         return ReconcileReport.of(outcomes.size(), outcomes);
     }
@@ -80,7 +85,8 @@ final class StaleCopies implements Reconciler {
     private static boolean allowsAnother(Job job, Instant now) {
         Instant finishedAt = job.finishedAt();
         return finishedAt != null
-                && (job.status() == JobStatus.SUCCEEDED || finishedAt.plus(RETRY_INTERVAL).isBefore(now));
+                && (job.status() == JobStatus.SUCCEEDED
+                        || finishedAt.plus(RETRY_INTERVAL).isBefore(now));
     }
 
     private Optional<String> markOf(String hostId) {

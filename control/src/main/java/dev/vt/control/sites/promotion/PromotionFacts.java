@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads what the guards need. Thread-safe. */
 record PromotionFacts(
-        Supplier<SitesSection> config, SiteHosts hosts, SiteEnvs envs, Jobs jobs, SiteBackups backups, DriftCheckJob driftJob) {
+        Supplier<SitesSection> config,
+        SiteHosts hosts,
+        SiteEnvs envs,
+        Jobs jobs,
+        SiteBackups backups,
+        DriftCheckJob driftJob) {
     /** @throws ProblemException if the environment is not a copy of one that still exists */
     SiteEnv targetOf(SiteEnv source) {
         String id = source.sourceEnvId();

@@ -25,7 +25,10 @@ final class PromotionGuards {
      * @param label the name on the command line
      * @param phpVersion null if it is the host's default, and that is not known
      */
-    record Environment(String label, @Nullable String releaseId, @Nullable String phpVersion) {}
+    record Environment(
+            String label,
+            @Nullable String releaseId,
+            @Nullable String phpVersion) {}
 
     /**
      * @param backupAt when the target's newest full backup was taken

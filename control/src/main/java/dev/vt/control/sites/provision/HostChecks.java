@@ -39,7 +39,8 @@ final class HostChecks {
             boolean outdated,
             @Nullable PhpVersions php) {
         /** A host that cannot be reached retains the versions of its last check. */
-        @Nullable PhpVersions phpOf(SiteHost host) {
+        @Nullable
+        PhpVersions phpOf(SiteHost host) {
             return php == null ? host.php() : php;
         }
     }

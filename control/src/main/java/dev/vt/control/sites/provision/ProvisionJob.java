@@ -70,9 +70,11 @@ final class ProvisionJob extends JobKind<NoFields, ProvisionJob.Result> {
         hosts.append(
                 draft,
                 host,
-                new SiteHostEvent.Checked(host.findings().stream()
-                        .filter(finding -> !finding.code().equals("not_provisioned"))
-                        .toList(), host.php()));
+                new SiteHostEvent.Checked(
+                        host.findings().stream()
+                                .filter(finding -> !finding.code().equals("not_provisioned"))
+                                .toList(),
+                        host.php()));
     }
 
     @Override

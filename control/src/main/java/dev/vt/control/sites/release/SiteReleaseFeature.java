@@ -45,16 +45,14 @@ public final class SiteReleaseFeature extends ResourceFeature<SiteRelease, SiteR
         if (retained != null) {
             releases.recordPruned(draft, job, retained);
         }
-        String backupId = job.params().path(job.type().equals("site_recover") ? "files_backup_id" : "backup_id").textValue();
+        String backupId = job.params()
+                .path(job.type().equals("site_recover") ? "files_backup_id" : "backup_id")
+                .textValue();
         switch (job.type()) {
-            case String _ when backupId != null ->
+            case String _
+            when backupId != null ->
                 releases.recordInstalled(
-                        draft,
-                        job,
-                        releaseId,
-                        ReleaseKind.RESTORE,
-                        ReleaseSource.of(
-                                "backup " + backupId));
+                        draft, job, releaseId, ReleaseKind.RESTORE, ReleaseSource.of("backup " + backupId));
             case "site_import" ->
                 releases.recordInstalled(
                         draft,

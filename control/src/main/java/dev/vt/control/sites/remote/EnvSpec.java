@@ -30,7 +30,12 @@ public record EnvSpec(
         EnvRules rules) {
     public record ServerName(String name, boolean primary, boolean tls) {}
 
-    public record Php(int memoryMb, int uploadMb, int maxExecutionSeconds, int workers, @Nullable String version) {}
+    public record Php(
+            int memoryMb,
+            int uploadMb,
+            int maxExecutionSeconds,
+            int workers,
+            @Nullable String version) {}
 
     public static EnvSpec of(SiteEnv env, String url, List<ServerName> hostnames, EnvSettings settings) {
         return new EnvSpec(

@@ -14,7 +14,7 @@ public sealed interface SiteEvent {
     @EventType("site.state_changed")
     record StateChanged(SiteState state) implements SiteEvent {}
 
-    /** It changes nothing, but its feature level delays moves until every server knows the state {@code moving}. */
+    /** It changes nothing. Its feature level refuses a move at the start, and not at the switch, while a server is older. */
     @EventType("site.move_requested")
     record MoveRequested(String hostId) implements SiteEvent {}
 

@@ -4,10 +4,10 @@ package dev.vt.control.sites.site;
 public enum SiteState {
     CREATING,
     ACTIVE,
+    /** The content is being copied from another environment, or to another host. */
     CLONING,
     DEPLOYING,
     RESTORING,
-    MOVING,
     DELETING,
     /** The creation failed, or a job ended without confirming the state of the host. A reset makes it active. */
     FAILED

@@ -22,7 +22,14 @@ class JobPlannerTest {
 
     private static JobPlanner.Entry running(JobPlanner.Entry job, int slot) {
         return new JobPlanner.Entry(
-                job.id(), job.hostId(), job.otherHostId(), job.siteId(), slot, true, job.background(), job.changesState());
+                job.id(),
+                job.hostId(),
+                job.otherHostId(),
+                job.siteId(),
+                slot,
+                true,
+                job.background(),
+                job.changesState());
     }
 
     private static List<String> started(JobPlanner.Entry... jobs) {
@@ -48,7 +55,8 @@ class JobPlannerTest {
     void aMoveAndTheProvisioningOfThePreviousHostExcludeEachOther() {
         JobPlanner.Entry move = new JobPlanner.Entry("2", "web2", "web1", "shop", null, true, false, true);
         assertThat(started(queued("1", null), move)).containsExactly("1");
-        assertThat(started(running(move, 0), queued("3", null), queued("4", "shop"), queued("5", "blog"))).containsExactly("5");
+        assertThat(started(running(move, 0), queued("3", null), queued("4", "shop"), queued("5", "blog")))
+                .containsExactly("5");
     }
 
     @Test
@@ -61,9 +69,12 @@ class JobPlannerTest {
 
     @Test
     void onlyAJobThatChangesTheStateHoldsItsPlaceBetweenAttempts() {
-        assertThat(started(new JobPlanner.Entry("1", "web1", null, "shop", null, false, false, true), queued("2", "shop")))
+        assertThat(started(
+                        new JobPlanner.Entry("1", "web1", null, "shop", null, false, false, true), queued("2", "shop")))
                 .isEmpty();
-        assertThat(started(new JobPlanner.Entry("1", "web1", null, "shop", null, false, false, false), queued("2", "shop")))
+        assertThat(started(
+                        new JobPlanner.Entry("1", "web1", null, "shop", null, false, false, false),
+                        queued("2", "shop")))
                 .containsExactly("2");
     }
 
@@ -76,7 +87,8 @@ class JobPlannerTest {
                 int site = random.nextInt(40);
                 jobs.add(new JobPlanner.Entry(
                         "job" + i,
-                        "web" + site % 2, null,
+                        "web" + site % 2,
+                        null,
                         site < 2 ? null : "site" + site,
                         null,
                         true,

@@ -1,24 +1,23 @@
 package dev.vt.control.sites.move;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.vt.control.testing.FakeHosts.failing;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.sites.remote.Failure;
 import dev.vt.control.sites.remote.HostException;
-import dev.vt.kernel.Json;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import dev.vt.control.testing.FakeHosts;
 import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestSites;
-
-import static dev.vt.control.testing.FakeHosts.failing;
-
-import dev.vt.control.testing.FakeHosts;
+import dev.vt.kernel.Json;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Moves and recoveries through the API, with real restic and fake hosts. */
 class SiteMoveTest {
@@ -44,7 +43,10 @@ class SiteMoveTest {
         shop = sites.site("shop");
         site = sites.org() + "/sites/" + sites.get(shop).path("site_id").asText();
         client.patch(shop + "/backup-schedule", Json.object().put("frequency", "off"));
-        web2 = client.post(sites.org() + "/site-hosts", Json.object().put("name", "web2").put("address", "web2.test")).id();
+        web2 = client.post(
+                        sites.org() + "/site-hosts",
+                        Json.object().put("name", "web2").put("address", "web2.test"))
+                .id();
         sites.succeed(client.post(host(web2) + "/provision", Json.object()));
         hosts.forgetCalls();
     }
@@ -62,7 +64,9 @@ class SiteMoveTest {
     }
 
     private List<String> moveCalls() {
-        return hosts.calls().stream().filter(call -> call.matches("\\w+ (move_\\w+|send move)")).toList();
+        return hosts.calls().stream()
+                .filter(call -> call.matches("\\w+ (move_\\w+|send move)"))
+                .toList();
     }
 
     private void awaitPlaybook(String name) {
@@ -99,12 +103,15 @@ class SiteMoveTest {
                 web2 move_prepare, web1 move_depart, web1 move_pause, web1 send move, web2 move_arrive, \
                 web2 move_prepare, web1 move_depart, web1 send move, web2 move_unpack, web1 move_pause, web1 send move, web2 move_arrive, \
                 web1 move_seal, web2 move_resume, web1 move_discard""");
-        assertThat(hosts.requests("move_pause")).map(request -> request.at("/env/name").asText()).containsExactly("staging", "production");
+        assertThat(hosts.requests("move_pause"))
+                .map(request -> request.at("/env/name").asText())
+                .containsExactly("staging", "production");
         assertThat(hosts.received("environment")).contains("the files".getBytes(UTF_8));
         assertShopIs("active", web2);
         assertThat(sites.get(staging).path("host_id").asText()).isEqualTo(web2);
         assertThat(job.at("/result/hostnames")).hasSize(2);
-        assertThat(sites.get(sites.org() + "/site-backups").path("items").findValuesAsText("reason")).containsExactly("move", "move");
+        assertThat(sites.get(sites.org() + "/site-backups").path("items").findValuesAsText("target"))
+                .containsExactlyInAnyOrder("shop", "shop/staging");
         assertThat(move().json().path("detail").asText()).isEqualTo("shop is already on host web2");
     }
 
@@ -123,7 +130,7 @@ class SiteMoveTest {
         hosts.hold("move_arrive");
         TestReply queued = move();
         awaitPlaybook("move_arrive");
-        assertShopIs("moving", web1);
+        assertShopIs("cloning", web1);
         assertThat(move().status()).isEqualTo(409);
 
         client.send("POST", sites.jobPath(queued) + "/cancel", null);
@@ -153,7 +160,7 @@ class SiteMoveTest {
         });
         TestReply queued = move();
         sites.await(sites.jobPath(queued), job -> job.has("not_before"));
-        assertShopIs("moving", web2);
+        assertShopIs("cloning", web2);
         sites.await(host(web2), host -> host.path("status").asText().equals("unreachable"));
         assertThat(sites.get(host(web1)).path("status").asText()).isEqualTo("active");
 
@@ -199,7 +206,8 @@ class SiteMoveTest {
         TestReply waiting = client.post(shop + "/health-check", Json.object());
         sites.await(sites.jobPath(waiting), job -> job.has("not_before"));
         JsonNode plan = sites.get(host(web1) + "/recovery").path("environments");
-        assertThat(plan.at("/0/database_taken_at").asText()).isGreaterThan(plan.at("/0/files_taken_at").asText());
+        assertThat(plan.at("/0/database_taken_at").asText())
+                .isGreaterThan(plan.at("/0/files_taken_at").asText());
         assertThat(plan.get(1).has("database_taken_at")).isFalse();
 
         JsonNode job = sites.succeed(recover(web2));
@@ -217,7 +225,8 @@ class SiteMoveTest {
 
         awaitPlaybook("host_fence");
         assertThat(hosts.calls()).contains("web1 host_fence");
-        assertThat(hosts.requests("host_fence").getFirst().at("/params/site_ids")).containsExactly(job.path("site_id"));
+        assertThat(hosts.requests("host_fence").getFirst().at("/params/site_ids"))
+                .containsExactly(job.path("site_id"));
     }
 
     @Test

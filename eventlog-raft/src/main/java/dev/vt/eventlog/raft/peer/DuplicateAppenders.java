@@ -19,7 +19,8 @@ final class DuplicateAppenders {
     /** @throws IllegalStateException if Ratis's internals have changed; check then whether the workaround is still needed */
     DuplicateAppenders() {
         try {
-            senderList = Class.forName("org.apache.ratis.server.impl.LeaderStateImpl").getDeclaredField("senders");
+            senderList = Class.forName("org.apache.ratis.server.impl.LeaderStateImpl")
+                    .getDeclaredField("senders");
             senders = senderList.getType().getDeclaredField("senders");
             senderList.setAccessible(true);
             senders.setAccessible(true);
@@ -32,7 +33,8 @@ final class DuplicateAppenders {
     void dropEarlier(LeaderState leader, RaftPeerId follower) {
         try {
             List<?> appenders = (List<?>) senders.get(senderList.get(leader));
-            appenders.removeIf(appender -> ((LogAppender) appender).getFollowerId().equals(follower));
+            appenders.removeIf(
+                    appender -> ((LogAppender) appender).getFollowerId().equals(follower));
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("cannot access the fields of LeaderStateImpl", e);
         }

@@ -14,7 +14,8 @@ final class ObserverVotes {
     private ObserverVotes() {}
 
     static RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto request) throws IOException {
-        RaftGroupId group = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
+        RaftGroupId group =
+                RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
         if (server.getDivision(group).getInfo().isListener()) {
             throw new IOException("an observer does not vote");
         }

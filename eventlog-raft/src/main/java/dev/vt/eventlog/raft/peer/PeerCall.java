@@ -22,7 +22,8 @@ enum PeerCall {
     VOTE(2) {
         @Override
         CompletableFuture<? extends MessageLite> on(RaftServer server, ByteString request) throws IOException {
-            return CompletableFuture.completedFuture(ObserverVotes.vote(server, RequestVoteRequestProto.parseFrom(request)));
+            return CompletableFuture.completedFuture(
+                    ObserverVotes.vote(server, RequestVoteRequestProto.parseFrom(request)));
         }
     },
     READ_INDEX(3) {

@@ -58,10 +58,15 @@ public final class PeerRpcType implements RpcType {
                 trust == null
                         ? PeerSockets.plain()
                         : PeerSockets.tls(parameters.getNonNull(KEYS, X509ExtendedKeyManager.class), trust),
- new DuplicateAppenders());
+                new DuplicateAppenders());
     }
 
-    private record Factory(RpcType type, InetSocketAddress address, Duration heartbeat, PeerSockets sockets, DuplicateAppenders duplicates)
+    private record Factory(
+            RpcType type,
+            InetSocketAddress address,
+            Duration heartbeat,
+            PeerSockets sockets,
+            DuplicateAppenders duplicates)
             implements ServerFactory {
         @Override
         public RpcType getRpcType() {
