@@ -32,6 +32,7 @@ all_steps() {
     backup_and_restore import bad_imports wpress multisite \
     agency_import private_content inert_copy recovery trusted_proxy \
     rules php_version \
+    fleet_update uptime \
     cancel_and_reset server_crash unreachable_host \
     second_host shop_import failed_move move interrupted_moves lost_host returned_host \
     delete

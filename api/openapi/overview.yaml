@@ -26,7 +26,7 @@ components:
     OverviewTarget:
       type: object
       properties:
-        kind: { enum: [cluster, server, node, edge, pool, disk, vm, template, env, volume, site_host, site_env] }
+        kind: { enum: [cluster, server, node, edge, pool, disk, vm, template, env, volume, site_host, site_env, sites] }
         id: { type: string }
         name: { type: string, description: "APP/ENV for an environment; empty for the cluster." }
         org: { type: string, description: The name of its org. Absent for the resources of the cluster. }
@@ -65,7 +65,7 @@ components:
       type: object
       properties:
         id: { type: string, description: "The id of the deploy, task or other resource that records the work." }
-        kind: { enum: [deploy, task, vm_operation, move, snapshot, backup, restore, site_job] }
+        kind: { enum: [deploy, task, vm_operation, move, snapshot, backup, restore, site_job, site_update_run] }
         action: { type: string, description: "What it does, such as rollback, migrate or env_promote." }
         target: { $ref: "#/components/schemas/OverviewTarget" }
         status: { enum: [queued, running] }

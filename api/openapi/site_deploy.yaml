@@ -39,6 +39,8 @@ paths:
                   type: array
                   maxItems: 200
                   items: { type: string, minLength: 1, maxLength: 128 }
+                all_plugins: { type: boolean, description: Every plugin that has an update. }
+                all_themes: { type: boolean, description: Every theme that has an update. }
       responses:
         "200": { $ref: "#/components/responses/JobMutation" }
         "202": { $ref: "#/components/responses/JobMutation" }

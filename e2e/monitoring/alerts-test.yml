@@ -241,6 +241,13 @@ tests:
     promql_expr_test:
       - { expr: 'count(ALERTS{alertname="VtSiteHostUnreachable",alertstate="firing"})', eval_time: 2h, exp_samples: [{ value: 1 }] }
       - { expr: 'count(ALERTS{alertname="VtSiteHostUnreachable",alertstate="firing"})', eval_time: 4h }
+  - name: VtSiteDown
+    interval: 1m
+    input_series:
+      - { series: 'vt_site_uptime{job="vt-server",instance="s1",state="down"}', values: 1x150 0x120 }
+    promql_expr_test:
+      - { expr: 'count(ALERTS{alertname="VtSiteDown",alertstate="firing"})', eval_time: 2h, exp_samples: [{ value: 1 }] }
+      - { expr: 'count(ALERTS{alertname="VtSiteDown",alertstate="firing"})', eval_time: 4h }
   - name: VtSiteFailed
     interval: 1m
     input_series:

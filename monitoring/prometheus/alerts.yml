@@ -247,6 +247,13 @@ groups:
         annotations:
           summary: "Site hosts that refuse SSH or do not answer: {{ $value }}"
           runbook: docs/operations/troubleshooting.md#vtsitehostunreachable
+      - alert: VtSiteDown
+        expr: max without (instance) (vt_site_uptime{state="down"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Sites that do not serve their home page: {{ $value }}"
+          runbook: docs/operations/troubleshooting.md#vtsitedown
       - alert: VtSiteFailed
         expr: max without (instance) (vt_sites{state="failed"}) > 0
         for: 5m

@@ -136,3 +136,9 @@ def test_an_update_of_a_plugin_that_is_not_installed_is_refused():
     assert updates.select(ENV, installed, updates.Selection(plugins=("akismet", "gallery"))) == installed[:1]
     with pytest.raises(StepError, match="no plugin named askimet; installed: akismet, gallery"):
         updates.select(ENV, installed, updates.Selection(plugins=("askimet",)))
+
+
+def test_a_run_selects_by_kind_and_accepts_a_plugin_that_the_site_lacks() -> None:
+    plugin, theme = updates.Component(updates.Kind.PLUGIN, "akismet", "5.0", "5.3"), updates.Component(updates.Kind.THEME, "plain", "1.0", "1.1")
+    assert updates.select(ENV, [plugin, theme], updates.Selection(all_plugins=True)) == [plugin]
+    assert updates.select(ENV, [plugin, theme], updates.Selection(all_themes=True, plugins=("gallery",)), missing_ok=True) == [theme]

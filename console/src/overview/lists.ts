@@ -33,6 +33,8 @@ export function targetHref({ kind, id = '', name, org = '', project = '', app = 
       return inOrg('volumes', id);
     case 'site_host':
       return inOrg('site-hosts', id);
+    case 'sites':
+      return inOrg('site-updates');
     case 'site_env':
       return inOrg('sites', ...name.split('/'));
   }
@@ -47,6 +49,7 @@ const ENV_TABS: [RegExp, string][] = [
 
 export function problemHref({ code, target }: Pick<Schema<'ActiveProblem'>, 'code' | 'target'>): string {
   if (/^(recovery_in_progress|orphans_found|doctor_backups)$/.test(code)) return '/cluster/recovery';
+  if (code.startsWith('site_update_')) return targetHref({ ...target, kind: 'sites' });
   if (code === 'cluster_backup_failed') return '/cluster/servers';
   if (code === 'doctor_nodes' && target.kind === 'cluster') return '/cluster/nodes';
   const tab = target.kind === 'env' ? ENV_TABS.find(([codes]) => codes.test(code))?.[1] : undefined;
@@ -58,6 +61,7 @@ export function operationHref({
   kind,
   target,
 }: Pick<Schema<'RunningOperation'>, 'id' | 'kind' | 'target'>): string {
+  if (kind === 'site_update_run') return `${targetHref(target)}/${id}`;
   if (kind === 'site_job') return orgHref({ name: target.org ?? '' }, `/jobs/${id}`);
   if (target.kind === 'cluster') return '/cluster/servers';
   return targetHref(target) + (kind === 'deploy' || kind === 'task' ? `/${kind}s/${id}` : '');

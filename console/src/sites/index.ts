@@ -47,6 +47,8 @@ export default {
     { path: '/orgs/:org/sites', page: page('Sites') },
     { path: '/orgs/:org/sites/:site', page: page('SitePage') },
     { path: '/orgs/:org/sites/:site/:env/:tab?', page: page('EnvPages') },
+    { path: '/orgs/:org/site-updates', page: page('FleetUpdates') },
+    { path: '/orgs/:org/site-updates/:id', page: page('RunPage') },
     { path: '/orgs/:org/site-hosts', page: page('Hosts') },
     { path: '/orgs/:org/site-hosts/:id', page: page('HostPage') },
     { path: '/orgs/:org/jobs', page: page('Jobs') },
@@ -55,6 +57,7 @@ export default {
   ],
   nav: [
     { group: 'WordPress', label: 'Sites', icon: 'globe', href: '/orgs/:org/sites', order: 10 },
+    { group: 'WordPress', label: 'Updates', icon: 'download', href: '/orgs/:org/site-updates', order: 15 },
     { group: 'WordPress', label: 'Site hosts', icon: 'server', href: '/orgs/:org/site-hosts', order: 20 },
     { group: 'WordPress', label: 'Jobs', icon: 'clock', href: '/orgs/:org/jobs', order: 30 },
     { group: 'WordPress', label: 'Site settings', icon: 'settings', href: '/orgs/:org/site-settings', order: 40 },

@@ -10,6 +10,7 @@ export const siteHref = (org: Membership, name: string) => orgHref(org, `/sites/
 export const envHref = (org: Membership, env: Env, tab = '') =>
   `${siteHref(org, env.site_name)}/${env.name}${tab && `/${tab}`}`;
 export const hostHref = (org: Membership, id: string) => orgHref(org, `/site-hosts/${id}`);
+export const runHref = (org: Membership, id: string) => orgHref(org, `/site-updates/${id}`);
 export const jobHref = (org: Membership, id: string) => orgHref(org, `/jobs/${id}`);
 
 /** Names a type of job by what it does: "env_create" becomes "Create environment". */

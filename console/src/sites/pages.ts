@@ -2,6 +2,8 @@
 import './sites.css';
 
 export { default as EnvPages } from './env/EnvPages';
+export { default as FleetUpdates } from './fleet/FleetUpdates';
+export { default as RunPage } from './fleet/RunPage';
 export { default as HostPage } from './hosts/HostPage';
 export { default as Hosts } from './hosts/Hosts';
 export { default as JobPage } from './jobs/JobPage';

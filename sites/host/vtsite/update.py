@@ -18,6 +18,8 @@ from vtsite.updates import Component, Selection, Update
 class Params:
     release_id: str
     selection: Selection
+    # Set if the job is one of many with the same selection.
+    run_id: str | None = None
 
 
 @dataclass(frozen=True)
@@ -42,7 +44,7 @@ def update(ctx: Context) -> Result:
     candidate = _Candidate(ctx, params.release_id)
     if rollout.needs_candidate(ctx):
         with rollout.building(ctx.env, params.release_id):
-            candidate.build(params.selection)
+            candidate.build(params.selection, in_run=params.run_id is not None)
         if not candidate.result.updated:
             ctx.log("there is nothing to update")
             ctx.changed = False
@@ -67,17 +69,17 @@ class _Candidate:
         self._started = int(time.time())
         self.result = files.load(ctx.work / "update.json", Result) or Result()
 
-    def build(self, selection: Selection) -> None:
+    def build(self, selection: Selection, in_run: bool = False) -> None:
         ctx = self._ctx
         installed = updates.inventory(ctx.env, ctx.settings)
         core, skipped = updates.select_core(ctx.settings, installed, selection), []
-        for component in updates.select(ctx.env, installed.components, selection):
+        for component in updates.select(ctx.env, installed.components, selection, missing_ok=in_run):
             try:
                 self._packages[component.update] = self._download(component)
             except StepError as error:
                 # An outage of wordpress.org affects most updates, so the job is retried. That of one vendor must not hold back the others.
                 official = (component.package or "").startswith(ctx.settings.wordpress_downloads_url.rstrip("/") + "/")
-                if (error.transient and official) or error.code == "disk_full" or not selection.all:
+                if (error.transient and official) or error.code == "disk_full" or not (in_run or selection.includes_every(component.kind)):
                     raise
                 ctx.log(f"skipping {error.message}")
                 skipped.append(Omitted(component.update, error.message))

@@ -35,6 +35,7 @@ class Component:
     new_version: str | None = None
     # The URL may contain a license key.
     package: str | None = field(default=None, repr=False)
+    active: bool = False
 
     @property
     def update(self) -> Update:
@@ -45,6 +46,7 @@ class Component:
 class Inventory:
     wordpress_version: str
     components: tuple[Component, ...]
+    php_version: str = ""
 
 
 @dataclass(frozen=True)
@@ -54,18 +56,38 @@ class Selection:
     core_version: str | None = None
     plugins: tuple[str, ...] = ()
     themes: tuple[str, ...] = ()
+    all_plugins: bool = False
+    all_themes: bool = False
+
+    def includes_every(self, kind: Kind) -> bool:
+        return self.all or (self.all_plugins if kind is Kind.PLUGIN else self.all_themes)
+
+
+@dataclass(frozen=True)
+class Installed:
+    """A component without the URL of its download."""
+
+    kind: Kind
+    name: str
+    version: str
+    active: bool
 
 
 @dataclass(frozen=True)
 class Available:
     items: tuple[Update, ...]
+    wordpress_version: str
+    php_version: str
+    components: tuple[Installed, ...]
 
 
 @query("updates")
 def available(ctx: Context) -> Available:
     installed, everything = inventory(ctx.env, ctx.settings), Selection(all=True)
     core = select_core(ctx.settings, installed, everything)
-    return Available((*([core] if core else []), *(component.update for component in select(ctx.env, installed.components, everything))))
+    items = (*([core] if core else []), *(component.update for component in select(ctx.env, installed.components, everything)))
+    components = tuple(Installed(item.kind, item.name, item.version, item.active) for item in installed.components)
+    return Available(items, installed.wordpress_version, installed.php_version, components)
 
 
 def inventory(env: Env, settings: Settings) -> Inventory:
@@ -91,14 +113,14 @@ def select_core(settings: Settings, installed: Inventory, selection: Selection) 
     return Update(Kind.CORE, "wordpress", current, wanted) if version_key(wanted) > version_key(current) else None
 
 
-def select(env: Env, components: Sequence[Component], selection: Selection) -> list[Component]:
-    """Returns the selected components that have an update. Raises StepError for a name that is not installed."""
+def select(env: Env, components: Sequence[Component], selection: Selection, missing_ok: bool = False) -> list[Component]:
+    """Returns the selected components that have an update. Raises StepError for a name that is not installed, unless `missing_ok`."""
     wanted = {(Kind.PLUGIN, name) for name in selection.plugins} | {(Kind.THEME, name) for name in selection.themes}
-    if missing := sorted(wanted - {(component.kind, component.name) for component in components}):
+    if not missing_ok and (missing := sorted(wanted - {(component.kind, component.name) for component in components})):
         kind, name = missing[0]
         installed = ", ".join(sorted(component.name for component in components if component.kind is kind)) or "none"
         raise StepError("update_invalid", f"{env.label} has no {kind} named {name}; installed: {installed}", f"vt sites updates list {env.label}")
-    return [component for component in components if component.new_version and (selection.all or (component.kind, component.name) in wanted)]
+    return [item for item in components if item.new_version and (selection.includes_every(item.kind) or (item.kind, item.name) in wanted)]
 
 
 def version_key(version: str) -> tuple[list[int], bool]:

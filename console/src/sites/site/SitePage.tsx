@@ -8,6 +8,7 @@ import { envHref, type Env } from '../names';
 import { EnvState, HostLink, NotFound, SiteUrl } from '../parts';
 import { CreateEnv, Delete, Extend, Import, Refresh, Reset } from './envActions';
 import { Move } from './Move';
+import { UptimeSection } from './uptime';
 
 export default function SitePage() {
   const org = useOrg();
@@ -37,6 +38,7 @@ export default function SitePage() {
                 <EnvCard key={env.id} env={env} envs={envs} />
               ))}
             </div>
+            <UptimeSection env={production} />
             <Section title="Recent jobs">
               <JobTable query={jobs} />
             </Section>

@@ -7,6 +7,7 @@ import { siteHref } from '../names';
 import { EnvState, HostLink, SiteUrl } from '../parts';
 import { optional } from '../values';
 import { domainField } from './envActions';
+import { UptimeStatus } from './uptime';
 
 export default function Sites() {
   const org = useOrg();
@@ -27,6 +28,7 @@ export default function Sites() {
             sort: (env) => env.site_name,
           },
           { header: 'Production', cell: (env) => <EnvState env={env} />, sort: (env) => env.state },
+          { header: 'Uptime', cell: (env) => <UptimeStatus env={env} /> },
           { header: 'URL', cell: (env) => <SiteUrl env={env} /> },
           { header: 'Host', cell: (env) => <HostLink id={env.host_id} /> },
           { header: 'Environments', cell: (env) => envs?.filter(({ site_id }) => site_id === env.site_id).length },

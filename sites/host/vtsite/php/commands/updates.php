@@ -39,6 +39,7 @@ return static function (array $args): array {
     };
 
     $components = [];
+    $active = [];
     delete_site_transient('update_plugins');
     wp_update_plugins();
     $offers = get_site_transient('update_plugins')->response ?? [];
@@ -48,12 +49,19 @@ return static function (array $args): array {
         if (isset($offers[$file]) || !isset($components["plugin/$name"])) {
             $components["plugin/$name"] = $describe('plugin', $name, $plugin['Version'], $offers[$file] ?? null);
         }
+        $active[$name] = ($active[$name] ?? false) || is_plugin_active($file);
+        $components["plugin/$name"]['active'] = $active[$name];
     }
     delete_site_transient('update_themes');
     wp_update_themes();
     $offers = get_site_transient('update_themes')->response ?? [];
     foreach (wp_get_themes() as $name => $theme) {
-        $components[] = $describe('theme', (string) $name, (string) $theme->get('Version'), $offers[$name] ?? null);
+        $components[] = $describe('theme', (string) $name, (string) $theme->get('Version'), $offers[$name] ?? null)
+            + ['active' => in_array((string) $name, [get_stylesheet(), get_template()], true)];
     }
-    return ['wordpress_version' => $GLOBALS['wp_version'], 'components' => array_values($components)];
+    return [
+        'wordpress_version' => $GLOBALS['wp_version'],
+        'php_version' => PHP_MAJOR_VERSION . '.' . PHP_MINOR_VERSION . '.' . PHP_RELEASE_VERSION,
+        'components' => array_values($components),
+    ];
 };

@@ -44,6 +44,7 @@ abstract class GoldenCases {
                 new SiteGoldens(),
                 new SiteToolsGoldens(),
                 new SiteDeployGoldens(),
+                new SiteFleetGoldens(),
                 new SitePromotionGoldens(),
                 new SiteBackupGoldens(),
                 new SiteMoveGoldens(),

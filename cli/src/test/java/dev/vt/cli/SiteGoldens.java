@@ -57,6 +57,7 @@ final class SiteGoldens extends GoldenCases {
                 .on("GET " + O + "/sites/" + SITE, site("active"))
                 .on("GET " + O + "/sites", page(site("active")))
                 .on("GET " + O + "/site-hosts/" + HOST, host(""))
+                .on("GET " + O + "/site-uptime", SiteFleetGoldens.UPTIME)
                 .on("GET " + O + "/site-hosts", page(host("")));
     }
 

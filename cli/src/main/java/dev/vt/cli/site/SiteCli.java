@@ -51,6 +51,7 @@ public final class SiteCli implements ResourceProvider {
         sites.add("reset", SiteCommands.Reset::new);
         sites.add("delete", SiteCommands.Delete::new);
         sites.addParent("envs", "Manage staging environments and clones", SiteCli::addEnvCommands);
+        sites.addParent("uptime", "Show whether sites are up, and their outages", UptimeCommands::register);
         sites.addParent("settings", "Manage the settings that all sites of an org share", settings -> {
             settings.add("show", SettingsCommands.Show::new);
             settings.renamed("get", "show");

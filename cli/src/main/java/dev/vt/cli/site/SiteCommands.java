@@ -102,22 +102,31 @@ final class SiteCommands {
 
     @Command(name = "list", description = "List sites")
     static final class ListSites extends VtCommand {
+        private record Listed(
+                String id,
+                String name,
+                String state,
+                String hostId,
+                String productionEnvId,
+                UptimeCommands.Uptime uptime) {}
+
         @Override
         protected int run(Session session) {
             String org = session.target().orgPath();
             List<Doc> sites = session.api().list(org + "/sites", "listing sites").stream()
                     .sorted(Comparator.comparing(site -> site.str("name")))
                     .toList();
-            session.printList("site", sites, () -> {
+            session.printList("site", UptimeCommands.withUptime(session, sites), Listed.class, listed -> {
                 Map<String, String> hosts = fieldById(session, org + "/site-hosts", "name");
                 Map<String, String> urls = fieldById(session, org + "/site-envs?kind=production", "url");
-                Table table = new Table("ID", "NAME", "STATE", "HOST", "URL");
-                sites.forEach(site -> table.row(
-                        site.str("id"),
-                        site.str("name"),
-                        site.str("state"),
-                        hosts.getOrDefault(site.str("host_id"), ""),
-                        urls.getOrDefault(site.str("production_env_id"), "")));
+                Table table = new Table("ID", "NAME", "STATE", "HOST", "UPTIME", "URL");
+                listed.forEach(site -> table.row(
+                        site.id(),
+                        site.name(),
+                        site.state(),
+                        hosts.getOrDefault(site.hostId(), ""),
+                        site.uptime().status(),
+                        urls.getOrDefault(site.productionEnvId(), "")));
                 table.print(session.out(), session.width());
             });
             return 0;
@@ -139,7 +148,11 @@ final class SiteCommands {
         protected int run(Session session) {
             Doc env =
                     PhpVersion.addTo(session, SiteEnvRef.resolve(session, name).env());
-            return DescribeCommand.describe(session, SiteCli.SITE_ENV, env, 0);
+            return DescribeCommand.describe(
+                    session,
+                    SiteCli.SITE_ENV,
+                    UptimeCommands.withUptime(session, List.of(env)).getFirst(),
+                    0);
         }
     }
 

@@ -25,6 +25,8 @@ import dev.vt.control.sites.env.SiteEnvs;
 import dev.vt.control.sites.host.HostStatus;
 import dev.vt.control.sites.host.SiteHost;
 import dev.vt.control.sites.host.SiteHosts;
+import dev.vt.control.sites.inventory.Inventories;
+import dev.vt.control.sites.inventory.InventoryFeature;
 import dev.vt.control.sites.job.Job;
 import dev.vt.control.sites.job.JobFeature;
 import dev.vt.control.sites.job.JobServices;
@@ -49,8 +51,14 @@ import dev.vt.control.sites.site.Site;
 import dev.vt.control.sites.site.SiteState;
 import dev.vt.control.sites.site.Sites;
 import dev.vt.control.sites.tools.ToolsFeature;
+import dev.vt.control.sites.updaterun.UpdateRunFeature;
+import dev.vt.control.sites.updaterun.UpdateRuns;
+import dev.vt.control.sites.updaterun.UpdateScheduleFeature;
 import dev.vt.control.sites.upload.SiteUploads;
 import dev.vt.control.sites.upload.UploadFeature;
+import dev.vt.control.sites.uptime.SiteUptime;
+import dev.vt.control.sites.uptime.UptimeFeature;
+import dev.vt.control.sites.uptime.Uptimes;
 import dev.vt.control.sites.vault.SiteVault;
 import dev.vt.control.storage.volumebackup.BackupStores;
 import java.nio.file.Path;
@@ -80,6 +88,7 @@ public final class SitesDomain {
     private final SiteUploads uploads;
     private final Repositories repositories;
     private final SiteBackups backups;
+    private final Uptimes uptimes;
     private final JobFeature queue;
     private final List<Feature> features = new ArrayList<>();
 
@@ -147,8 +156,19 @@ public final class SitesDomain {
         SiteReleaseFeature releaseFeature = new SiteReleaseFeature(context, envs, releases);
         lifecycle.listen(releaseFeature);
         features.add(releaseFeature);
-        features.add(new SiteDeployFeature(
-                context, () -> config.get().automaticRollback(), envs, releases, uploads, backups, jobs, shell));
+        SiteDeployFeature deploys = new SiteDeployFeature(
+                context, () -> config.get().automaticRollback(), envs, releases, uploads, backups, jobs, shell);
+        features.add(deploys);
+
+        Inventories inventories = new Inventories(context.state());
+        lifecycle.listen(inventories);
+        features.add(new InventoryFeature(context, inventories, envs, hosts, jobs, shell));
+        UpdateRuns updateRuns = new UpdateRuns(context.state(), envs);
+        features.add(new UpdateRunFeature(context, updateRuns, envs, hosts, jobs, deploys.updateJob(), inventories));
+        features.add(new UpdateScheduleFeature(context, updateRuns, envs));
+        this.uptimes = new Uptimes(context.state(), envs, context.clock());
+        lifecycle.listen(uptimes);
+        features.add(new UptimeFeature(context, uptimes, envs, hosts, jobs, runner, shell));
     }
 
     public List<Feature> features() {
@@ -170,6 +190,8 @@ public final class SitesDomain {
                         jobs.unfinished(),
                         Job::status),
                 () -> gauge(Families.SITE_HOSTS, List.of(HostStatus.values()), hosts.all(), SiteHost::status),
+                () -> gauge(
+                        Families.SITE_UPTIME, List.of(SiteUptime.Status.values()), uptimes.all(), SiteUptime::status),
                 () -> gauge(Families.SITES, List.of(SiteState.values()), sites.all(), Site::state));
     }
 

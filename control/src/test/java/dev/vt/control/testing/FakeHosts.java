@@ -12,11 +12,14 @@ import dev.vt.control.sites.remote.Failure;
 import dev.vt.control.sites.remote.HostException;
 import dev.vt.control.sites.remote.HostRequest;
 import dev.vt.control.sites.remote.HostRunner;
+import dev.vt.control.sites.remote.PageResponse;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +48,8 @@ public final class FakeHosts implements HostRunner {
     public static final String HEALTHY =
             "os=debian\nversion=12\nsystemd=yes\nroot=yes\npython=yes\nprovisioned=yes\nfree_kib=9000000\n";
 
+    public static final PageResponse HOME_PAGE = new PageResponse(200, null, "<html>");
+
     private final Map<String, Behavior> behaviors = new ConcurrentHashMap<>();
     private final Map<String, byte[]> streams = new ConcurrentHashMap<>();
     private final Map<String, byte[]> inbox = new ConcurrentHashMap<>();
@@ -53,6 +58,7 @@ public final class FakeHosts implements HostRunner {
     private final Set<String> cancelledJobs = ConcurrentHashMap.newKeySet();
     private final List<Invocation> invocations = new CopyOnWriteArrayList<>();
     private volatile String hostKey = newHostKey();
+    private volatile PageResponse page = HOME_PAGE;
     private volatile String facts = HEALTHY;
     private volatile @Nullable String sshError;
 
@@ -65,6 +71,7 @@ public final class FakeHosts implements HostRunner {
         sshErrorsByHost.clear();
         invocations.clear();
         facts = HEALTHY;
+        page = HOME_PAGE;
         sshError = null;
     }
 
@@ -117,6 +124,18 @@ public final class FakeHosts implements HostRunner {
     /** Sets the lines that the check of a host reads. */
     public void facts(String lines) {
         facts = lines;
+    }
+
+    /** Sets the answer to every request for a page. They are recorded as {@code page}. */
+    public void serve(PageResponse response) {
+        page = response;
+    }
+
+    @Override
+    public PageResponse page(String address, URI url, Duration timeout) {
+        invocations.add(
+                new Invocation("page", Json.object().put("address", address).put("url", url.toString())));
+        return page;
     }
 
     public void replaceHostKey() {

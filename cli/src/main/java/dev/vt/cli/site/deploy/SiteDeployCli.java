@@ -2,6 +2,8 @@ package dev.vt.cli.site.deploy;
 
 import dev.vt.cli.command.CommandProvider;
 import dev.vt.cli.command.CommandRegistry;
+import dev.vt.cli.site.updaterun.RunCommands;
+import dev.vt.cli.site.updaterun.UpdateScheduleCommand;
 
 /** Adds the commands for deploys and updates to {@code vt sites}. */
 public final class SiteDeployCli implements CommandProvider {
@@ -16,10 +18,20 @@ public final class SiteDeployCli implements CommandProvider {
                     .example("Deploy an archive of wp-content", "vt sites deploy shop --archive wp-content.zip --wait");
             sites.add("deploy-key", DeployCommand.Key::new);
             sites.addParent("updates", "List and apply updates of WordPress, plugins and themes", updates -> {
-                updates.add("list", UpdateCommand.Available::new);
+                updates.add("list", UpdateCommand.Available::new)
+                        .example("Show the versions and updates of all sites", "vt sites updates list")
+                        .example("Find the sites that have a plugin", "vt sites updates list --plugin woocommerce");
                 updates.add("apply", UpdateCommand::new)
                         .example("Update everything on staging", "vt sites updates apply shop/staging --all --wait")
-                        .example("Update one plugin", "vt sites updates apply shop --plugin akismet --wait");
+                        .example("Update one plugin", "vt sites updates apply shop --plugin akismet --wait")
+                        .example(
+                                "Update all sites but one",
+                                "vt sites updates apply --all-sites --exclude shop --all --wait");
+                updates.addParent("runs", "Show and cancel the updates of several sites", RunCommands::register);
+                updates.add("schedule", UpdateScheduleCommand::new)
+                        .example(
+                                "Update plugins and themes every night",
+                                "vt sites updates schedule --every 1d --hour 3 --include plugins,themes");
                 updates.fallBackTo("list");
             });
             sites.renamed("update", "updates apply");

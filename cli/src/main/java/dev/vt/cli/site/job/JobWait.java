@@ -120,7 +120,8 @@ public final class JobWait implements VtCommand.Checked {
         return new Doc(members);
     }
 
-    private @Nullable Duration limit() {
+    /** Returns null if there is no limit. */
+    public @Nullable Duration limit() {
         return timeout == null ? null : Durations.parse("--wait-timeout", timeout);
     }
 }

@@ -217,6 +217,8 @@ public final class Families {
             "reason");
     public static final Family SITE_HOSTS = gauge("vt_site_hosts", "Site hosts by status", "state");
     public static final Family SITES = gauge("vt_sites", "Sites by state", "state");
+    public static final Family SITE_UPTIME =
+            gauge("vt_site_uptime", "Sites by the result of their uptime check", "state");
     public static final Family SITE_JOBS = gauge("vt_site_jobs", "Queued and running site jobs", "state");
     public static final Family SITE_JOB_WAIT =
             timer("vt_site_job_wait", "Time that site jobs were queued before their first attempt");
@@ -308,6 +310,7 @@ public final class Families {
                 WORKLOAD_LOG_DROPPED,
                 SITE_HOSTS,
                 SITES,
+                SITE_UPTIME,
                 SITE_JOBS,
                 SITE_JOB_WAIT,
                 SITE_JOB_ATTEMPT,

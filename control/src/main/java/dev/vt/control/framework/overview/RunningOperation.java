@@ -29,6 +29,7 @@ public record RunningOperation(
         SNAPSHOT,
         BACKUP,
         RESTORE,
-        SITE_JOB
+        SITE_JOB,
+        SITE_UPDATE_RUN
     }
 }

@@ -27,7 +27,9 @@ public record Subject(Kind kind, @Nullable String id, String name, Owner owner) 
         ENV,
         VOLUME,
         SITE_HOST,
-        SITE_ENV
+        SITE_ENV,
+        /** Several sites of an org. */
+        SITES
     }
 
     public static Subject inCluster(Kind kind, @Nullable String id, String name) {

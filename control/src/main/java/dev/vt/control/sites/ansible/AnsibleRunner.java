@@ -6,13 +6,18 @@ import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.sites.host.HostEndpoint;
 import dev.vt.control.sites.remote.HostRequest;
 import dev.vt.control.sites.remote.HostRunner;
+import dev.vt.control.sites.remote.PageClient;
+import dev.vt.control.sites.remote.PageResponse;
 import dev.vt.control.sites.ssh.ProcessGroup;
 import dev.vt.control.sites.ssh.Programs;
 import dev.vt.control.sites.ssh.Ssh;
 import dev.vt.control.sites.ssh.SshDirectory;
 import dev.vt.kernel.Json;
+import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -70,6 +75,11 @@ public final class AnsibleRunner implements HostRunner {
     @Override
     public String hostKey(Target target) {
         return ssh.hostKey(target);
+    }
+
+    @Override
+    public PageResponse page(String address, URI url, Duration timeout) throws IOException {
+        return PageClient.STANDARD.get(address, url, timeout);
     }
 
     static ObjectNode variables(HostEndpoint endpoint, HostRequest request) {

@@ -83,6 +83,10 @@ public final class SiteDeployFeature implements Feature {
         this.watch = new ReleaseWatch(context, automaticRollback, envs, releases, jobs);
     }
 
+    public UpdateJob updateJob() {
+        return updateJob;
+    }
+
     @Override
     public List<Reconciler> reconcilers() {
         return List.of(watch);
@@ -176,7 +180,8 @@ public final class SiteDeployFeature implements Feature {
     }
 
     private String update(Draft draft, SiteEnv env, UpdateRequest body) {
-        return jobs.enqueue(draft, updateJob, env, new UpdateJob.Params(draft.newId(SiteEnvs.RELEASE_PREFIX), body));
+        return jobs.enqueue(
+                draft, updateJob, env, new UpdateJob.Params(draft.newId(SiteEnvs.RELEASE_PREFIX), body, null));
     }
 
     private String rollBack(Draft draft, SiteEnv env, RollbackRequest body) {

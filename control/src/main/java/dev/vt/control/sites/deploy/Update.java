@@ -4,8 +4,8 @@ import dev.vt.control.framework.json.Schema.Ref;
 
 /** A newer version of WordPress, a plugin or a theme. */
 @Ref("SiteUpdate")
-record Update(Kind kind, String name, String version, String newVersion) {
-    enum Kind {
+public record Update(Kind kind, String name, String version, String newVersion) {
+    public enum Kind {
         CORE,
         PLUGIN,
         THEME

@@ -1,6 +1,7 @@
 package dev.vt.control.sites.deploy;
 
 import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.sites.backup.BackupReason;
 import dev.vt.control.sites.backup.SiteBackups;
@@ -13,6 +14,7 @@ import dev.vt.control.sites.release.Rollout;
 import dev.vt.control.sites.release.SiteReleases;
 import dev.vt.control.sites.remote.Failure;
 import dev.vt.control.sites.remote.HostResult;
+import dev.vt.control.sites.remote.NoFields;
 import dev.vt.control.sites.site.SiteState;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +23,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Updates WordPress, plugins and themes, after a backup. */
-final class UpdateJob extends JobKind<UpdateJob.Params, UpdateJob.Result> {
-    record Params(String releaseId, UpdateRequest selection) {}
+public final class UpdateJob extends JobKind<UpdateJob.Params, UpdateJob.Result> {
+    /** @param runId the update run that queued the job. Its selection may name plugins and themes that this site lacks. */
+    public record Params(
+            String releaseId,
+            UpdateRequest selection,
+            @Nullable String runId) {}
 
-    record Omitted(Update update, String reason) {}
+    @Ref("SiteOmittedUpdate")
+    public record Omitted(@Ref("SiteRunUpdate") Update update, String reason) {
+        public Omitted {
+            // PHP's name for an anonymous class contains this character, and an event cannot.
+            reason = reason.replace('\0', ' ');
+        }
+    }
 
     /**
      * @param reverted the updates that broke the site, and are not in the release
      * @param skipped the updates that could not be downloaded
      * @param rollout null if there was nothing to update
      */
-    record Result(
+    public record Result(
             @OmitEmpty List<Update> updated,
             @OmitEmpty List<Omitted> reverted,
             @OmitEmpty List<Omitted> skipped,
@@ -52,10 +64,31 @@ final class UpdateJob extends JobKind<UpdateJob.Params, UpdateJob.Result> {
     }
 
     @Override
+    protected boolean reportsOwnFailure(Job job) {
+        return params(job).runId() != null;
+    }
+
+    @Override
     protected Result run(JobRun run, Params params) {
+        // A later attempt must record the release that an earlier one may have rolled out.
+        if (params.runId() != null && run.job().attempt() == 1 && isUpToDate(run, params.selection())) {
+            run.log("there is nothing to update");
+            return new Result(List.of(), List.of(), List.of(), null);
+        }
         backups.take(run, run.env(), BackupReason.UPDATE);
         run.allowForDataOf(run.env());
         return super.run(run, params);
+    }
+
+    /** Most sites of a run have no update on most days, and then need no backup. */
+    private static boolean isUpToDate(JobRun run, UpdateRequest selection) {
+        return selection.coreVersion() == null
+                && run
+                        .query(run.env(), "updates", new NoFields())
+                        .as(SiteDeployFeature.AvailableUpdates.class)
+                        .items()
+                        .stream()
+                        .noneMatch(selection::includes);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Selects what to update. */
-record UpdateRequest(
+public record UpdateRequest(
         @Doc("WordPress, and every plugin and theme that has an update.") @OmitEmpty
         boolean all,
 
@@ -22,14 +22,29 @@ record UpdateRequest(
         String coreVersion,
 
         @OmitEmpty @Size(max = 200) List<@Text(min = 1, max = 128) String> plugins,
-        @OmitEmpty @Size(max = 200) List<@Text(min = 1, max = 128) String> themes)
+        @OmitEmpty @Size(max = 200) List<@Text(min = 1, max = 128) String> themes,
+        @Doc("Every plugin that has an update.") @OmitEmpty boolean allPlugins,
+        @Doc("Every theme that has an update.") @OmitEmpty boolean allThemes)
         implements RequestReader.Rules {
     @Override
     public void check(Checks checks) {
         checks.that(
-                all || core || coreVersion != null || isNamed(plugins) || isNamed(themes),
+                !selectsNothing(),
                 "/all",
-                "must be true unless core, core_version, plugins or themes is set");
+                "must be true unless core, core_version, plugins, themes, all_plugins or all_themes is set");
+    }
+
+    public boolean selectsNothing() {
+        return !(all || core || allPlugins || allThemes || coreVersion != null || isNamed(plugins) || isNamed(themes));
+    }
+
+    boolean includes(Update update) {
+        return all
+                || switch (update.kind()) {
+                    case CORE -> core;
+                    case PLUGIN -> allPlugins || plugins.contains(update.name());
+                    case THEME -> allThemes || themes.contains(update.name());
+                };
     }
 
     private static boolean isNamed(@Nullable List<String> names) {

@@ -9,6 +9,7 @@ import dev.vt.control.sites.site.Site;
 import dev.vt.control.sites.site.SiteEvent;
 import dev.vt.control.sites.site.SiteState;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 
 /** The facade for site environments. Thread-safe. */
@@ -40,6 +41,18 @@ public final class SiteEnvs extends ResourceQueries<SiteEnv> {
     /** Returns the environments of all orgs. */
     public List<SiteEnv> all() {
         return select("deleted_at IS NULL");
+    }
+
+    /** Returns the production environments of all orgs. */
+    public List<SiteEnv> production() {
+        return select("kind = 'production' AND deleted_at IS NULL");
+    }
+
+    /** Returns the production environments of an org, by the names of their sites. */
+    public List<SiteEnv> productionOf(String orgId) {
+        return select("org_id = ? AND kind = 'production' AND deleted_at IS NULL", orgId).stream()
+                .sorted(Comparator.comparing(SiteEnv::siteName))
+                .toList();
     }
 
     public List<SiteEnv> expiredAt(Instant now) {

@@ -68,6 +68,11 @@ public abstract class JobKind<P extends Record, R extends Record> {
         return false;
     }
 
+    /** Whether the job's feature lists its failure among the problems, so that the queue does not. */
+    protected boolean reportsOwnFailure(Job job) {
+        return false;
+    }
+
     /** Whether the environment is as it was before the job, after the host reported this failure. */
     protected boolean leavesEnvIntact(Failure failure) {
         return !Set.of("rollback_failed", "step_interrupted", "host_error", Failure.INTERNAL)

@@ -32,7 +32,8 @@ record JobOverview(Jobs jobs, SiteEnvs envs, SiteHosts hosts, Clock clock) {
 
     private List<ActiveProblem> problems() {
         return jobs.lastFailedSince(clock.instant().minus(ActiveProblem.FAILURE_SHOWN_FOR)).stream()
-                .filter(job -> !BACKUPS.contains(job.type()) && targetExists(job))
+                .filter(job ->
+                        !BACKUPS.contains(job.type()) && !jobs.kind(job).reportsOwnFailure(job) && targetExists(job))
                 .map(job -> ActiveProblem.warning(
                         "site_job_failed",
                         subject(job),

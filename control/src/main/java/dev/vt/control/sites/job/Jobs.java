@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -157,6 +158,14 @@ public final class Jobs extends ResourceQueries<Job> {
                         kind.type())
                 .stream()
                 .findFirst();
+    }
+
+    /** Returns those of the ids whose jobs have not been pruned. */
+    public Set<String> retained(List<String> ids) {
+        return state.read(handle -> handle.createQuery("SELECT id FROM jobs WHERE id = ANY(:ids)")
+                .bindArray("ids", String.class, ids)
+                .mapTo(String.class)
+                .set());
     }
 
     Job get(String id) {

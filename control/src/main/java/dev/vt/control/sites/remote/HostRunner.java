@@ -2,8 +2,11 @@ package dev.vt.control.sites.remote;
 
 import dev.vt.control.sites.host.HostEndpoint;
 import dev.vt.control.sites.host.SshKeys;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -35,6 +38,13 @@ public interface HostRunner {
 
     /** Returns the key that the host presents, as {@code <type> <base64>}, regardless of the pinned one. */
     String hostKey(Target target);
+
+    /**
+     * Requests a page from the web server at a host's address.
+     *
+     * @throws IOException with a message for users
+     */
+    PageResponse page(String address, URI url, Duration timeout) throws IOException;
 
     /** Deletes the files that a killed server left behind. Called once, at start-up. */
     default void deleteLeftovers() {}

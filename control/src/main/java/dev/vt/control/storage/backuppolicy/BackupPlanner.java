@@ -80,10 +80,17 @@ public final class BackupPlanner {
         if (hour == null && kind == BackupKind.VM) {
             return time.plus(policy.every());
         }
-        long period = policy.everySeconds();
-        long offset = hour == null
-                ? subjectId.hashCode() * 0x9E3779B97F4A7C15L >>> 17
-                : FIRST_SUNDAY.plusHours(hour).toSeconds();
+        return hour == null
+                ? next(policy.everySeconds(), subjectId.hashCode() * 0x9E3779B97F4A7C15L >>> 17, time)
+                : nextAtHour(policy.everySeconds(), hour, time);
+    }
+
+    /** Returns the first time of a schedule after a given time. A weekly schedule runs on Sunday. */
+    public static Instant nextAtHour(long everySeconds, int hourUtc, Instant time) {
+        return next(everySeconds, FIRST_SUNDAY.plusHours(hourUtc).toSeconds(), time);
+    }
+
+    private static Instant next(long period, long offset, Instant time) {
         long elapsed = Math.floorMod(time.getEpochSecond() - offset, period);
         return Instant.ofEpochSecond(time.getEpochSecond() - elapsed + period);
     }

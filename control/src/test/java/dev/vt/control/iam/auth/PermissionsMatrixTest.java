@@ -89,6 +89,7 @@ class PermissionsMatrixTest {
             Map.entry("site_backup", "sbak"),
             Map.entry("site_release", "srel"),
             Map.entry("site_domain", "sdom"),
+            Map.entry("site_update_run", "supd"),
             Map.entry("job", "job"));
 
     private static final String ALLOWED = "allowed";
