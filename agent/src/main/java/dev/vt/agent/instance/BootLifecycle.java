@@ -92,6 +92,11 @@ final class BootLifecycle {
         job = null;
     }
 
+    /** Stops storing the guest's log. Called after the last channel is closed, when the agent stops. */
+    void close() {
+        listener.close();
+    }
+
     void begin() {
         if (driver().state(id).phase() != VmState.Phase.ABSENT) {
             cleanUp();

@@ -30,6 +30,7 @@ final class BootListener implements BootJob.Listener {
     private final Mailbox<InstanceMessage> mailbox;
     private final InstanceState state;
     private volatile @Nullable GuestMetrics metrics;
+    private boolean closed;
 
     BootListener(NodeServices node, Mailbox<InstanceMessage> mailbox, InstanceState state) {
         this.node = node;
@@ -40,6 +41,20 @@ final class BootListener implements BootJob.Listener {
     /** Returns the newest metrics of any boot. */
     Optional<GuestMetrics> metrics() {
         return Optional.ofNullable(metrics);
+    }
+
+    /**
+     * Waits for the log lines that are being stored, and drops later ones. The reader of a closed channel may still hold
+     * some. It can no longer confirm them, so the guest sends them to the next agent.
+     */
+    synchronized void close() {
+        closed = true;
+    }
+
+    /** Returns whether the lines were within the rate limit. */
+    private synchronized boolean store(String bootId, List<LogRecord> records, boolean lossless) {
+        LogOrigin origin = LogOrigin.of(state.record().workload(), node.nodeId());
+        return closed || node.logs().append(origin, bootId, records, lossless);
     }
 
     @Override
@@ -94,8 +109,7 @@ final class BootListener implements BootJob.Listener {
 
         @Override
         public void log(List<LogRecord> records) {
-            LogOrigin origin = LogOrigin.of(state.record().workload(), node.nodeId());
-            if (!node.logs().append(origin, opener.bootId(), records, confirmsLog())) {
+            if (!store(opener.bootId(), records, confirmsLog())) {
                 // Most of the next lines would exceed the rate too, and it is cheaper for the guest to drop them. A
                 // task blocks instead.
                 LockSupport.parkNanos(FLOOD_PAUSE.toNanos());

@@ -226,6 +226,9 @@ final class InstanceActor {
             endTemporaryPause();
         }
         boots.job().ifPresent(BootJob::awaitEnd);
+        if (mailbox.isClosed()) {
+            boots.close();
+        }
     }
 
     private VmDriver driver() {
