@@ -133,8 +133,8 @@ public final class FakeHosts implements HostRunner {
 
     @Override
     public PageResponse page(String address, URI url, Duration timeout) {
-        invocations.add(
-                new Invocation("page", Json.object().put("address", address).put("url", url.toString())));
+        invocations.add(new Invocation(
+                address, "page", Json.object().put("address", address).put("url", url.toString())));
         return page;
     }
 
