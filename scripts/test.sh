@@ -11,8 +11,8 @@ Usage: ./dev test                  the default stages
        ./dev test further MINUTES [BASE]
                                    the further stages that fit: one by rotation, then those that changes since the commit BASE affect
                                    (default: the commits of the last day)
-       ./dev test STAGE [STEP...]  one stage; failover_short, rented, sites and sites_short take the names of steps
-       ./dev test GROUP            the further stages named GROUP_*, such as cluster, install or upgrade
+       ./dev test STAGE [STEP...]  one stage; failover_short, rented and sites_short take the names of steps
+       ./dev test GROUP            the further stages named GROUP_*, such as cluster, sites or upgrade
        ./dev test rewrite FILE     the URL rewriter of sites on a file of cases (see sites/tests/rewrite_cases.py)
 
 EOF
@@ -142,10 +142,42 @@ stage_stock() {
   e2e/stock.sh
 }
 
-stage_sites() {
+stage_sites_tools() {
   need_packages sitehost browser
   build_all
-  VT_E2E_SITE_HOST=bare e2e/sites.sh "$@"
+  VT_E2E_SITE_HOST=bare e2e/sites.sh up provision create staging configure first_site domain wrong_dns wildcard wp_cli magic_login caches \
+    isolation sftp cron mail php_limits rules php_version cancel_and_reset server_crash unreachable_host delete
+}
+
+stage_sites_deploys() {
+  need_packages sitehost
+  build_all
+  e2e/sites.sh up provision create staging update deploy break_production faults interrupted_pause guilty_plugin
+}
+
+stage_sites_promotion() {
+  need_packages sitehost
+  build_all
+  e2e/sites.sh up provision create staging promote launch promote_settings late_rollback no_lost_order
+}
+
+stage_sites_imports() {
+  need_packages sitehost
+  build_all
+  e2e/sites.sh up provision create staging backup_and_restore import bad_imports wpress multisite \
+    agency_import private_content inert_copy recovery trusted_proxy
+}
+
+stage_sites_fleet() {
+  need_packages sitehost
+  build_all
+  e2e/sites.sh up provision fleet_update uptime
+}
+
+stage_sites_moves() {
+  need_packages sitehost
+  build_all
+  e2e/sites.sh up provision second_host shop_import failed_move move interrupted_moves lost_host returned_host
 }
 
 stage_sites_short() {

@@ -48,7 +48,7 @@ def test_every_journey_belongs_to_a_stage():
 
 
 def test_stages_that_share_a_journey_run_all_of_its_steps():
-    calls = re.findall(r"(e2e/[\w-]+\.sh)([^;\n]*)", "".join(FUNCTIONS.values()))
+    calls = re.findall(r"(e2e/[\w-]+\.sh)([^;\n]*)", "".join(FUNCTIONS.values()).replace("\\\n", ""))
     whole = {journey for journey, arguments in calls if arguments.strip() in ("", '"$@"')}
     # Its arguments are a release and a mode.
     split = {journey for journey, _ in calls} - whole - {"e2e/upgrade.sh"}
@@ -59,8 +59,8 @@ def test_stages_that_share_a_journey_run_all_of_its_steps():
         assert run == set(re.findall(r"\w+", listed)), journey
 
 
-def test_ci_has_time_for_every_further_stage_but_the_known_ones():
-    assert {stage.name for stage in TABLE if stage.minutes > MAX_FURTHER_MINUTES} == {"rented", "sites"}
+def test_ci_has_time_for_every_further_stage_but_rented():
+    assert {stage.name for stage in TABLE if stage.minutes > MAX_FURTHER_MINUTES} == {"rented"}
 
 
 @pytest.mark.parametrize("stage", [stage for stage in TABLE if stage.set is StageSet.FURTHER], ids=lambda stage: stage.name)
