@@ -152,13 +152,13 @@ stage_sites_tools() {
 stage_sites_deploys() {
   need_packages sitehost
   build_all
-  e2e/sites.sh up provision create staging update deploy break_production faults interrupted_pause guilty_plugin
+  e2e/sites.sh up provision create staging deploy break_production faults interrupted_pause guilty_plugin
 }
 
 stage_sites_promotion() {
   need_packages sitehost
   build_all
-  e2e/sites.sh up provision create staging promote launch promote_settings late_rollback no_lost_order
+  e2e/sites.sh up provision create staging update promote launch promote_settings late_rollback no_lost_order
 }
 
 stage_sites_imports() {

@@ -11,7 +11,9 @@ function describeUpdate(update: unknown): string {
 
 /** Summarizes the result of a job. A job can succeed although it reverted an update or found the site unhealthy. */
 export function outcomeOf(result: unknown): { done: string[]; warnings: string[] } {
-  const { updated, reverted, skipped, rollout, warnings, previous_host, address, hostnames } = isRecord(result) ? result : {};
+  const { updated, reverted, skipped, rollout, warnings, previous_host, address, hostnames } = isRecord(result)
+    ? result
+    : {};
   return {
     done: records(updated).map((update) => `Updated ${describeUpdate(update)}`),
     warnings: [

@@ -14,7 +14,11 @@ export function Move({ env }: EnvProps) {
       needs="admin"
       disabled={notInstalled(env) || (others.length === 0 && 'There is no other provisioned host')}
       fields={{
-        host_id: { label: 'New host', type: 'select', options: others.map(({ id, name }) => ({ value: id, label: name })) },
+        host_id: {
+          label: 'New host',
+          type: 'select',
+          options: others.map(({ id, name }) => ({ value: id, label: name })),
+        },
         skip_backup: SKIP_BACKUP,
       }}
       command={({ host_id, skip_backup }) => [

@@ -67,14 +67,10 @@ final class ImportCommand extends VtCommand {
     private void checkBeforeUpload(Session session) {
         for (Path file : files) {
             Uploads.check(session, file);
-            String lower = file.toString().toLowerCase(Locale.ROOT);
-            if (lower.endsWith(".wpress") || lower.endsWith(".daf")) {
-                String plugin = lower.endsWith(".daf")
-                        ? "a Duplicator archive (.daf)"
-                        : "an All-in-One WP Migration archive (.wpress)";
+            if (file.toString().toLowerCase(Locale.ROOT).endsWith(".daf")) {
                 throw new CliException(CliError.usage(
                         "archive_unsupported",
-                        file + " is " + plugin + ", which is not supported",
+                        file + " is a Duplicator archive (.daf), which is not supported",
                         "create a zip or tar archive of wp-content and an SQL dump of the database"));
             }
         }
