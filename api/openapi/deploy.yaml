@@ -105,6 +105,7 @@ components:
         destructive: { type: boolean }
         process_types: { type: array, items: { type: string } }
         changes: { type: array, items: { $ref: "#/components/schemas/Change" } }
+        warnings: { type: array, items: { type: string }, description: "Risks of the deploy, such as data that no volume holds." }
     Deploy:
       type: object
       required: [id, org_id, project_id, app_id, env_id, kind, release_id, process_types, strategy, plan_hash, previous,

@@ -17,7 +17,7 @@ paths:
   /v1/orgs/{org_id}/apps/{app_id}/inspect-image:
     post:
       operationId: images.inspect
-      summary: Get the digest and ports of an image without creating a release
+      summary: Get the digest, ports and volumes of an image without creating a release
       requestBody:
         required: true
         content:
@@ -38,3 +38,4 @@ paths:
                 properties:
                   image_digest: { type: string }
                   exposed_ports: { type: array, items: { type: string }, description: "As in EXPOSE, such as 80/tcp." }
+                  volumes: { type: array, items: { type: string }, description: The paths of VOLUME. }

@@ -127,6 +127,17 @@ components:
         manifest_schema_version: { enum: [v1] }
         manifest_hash: { type: string, pattern: "^sha256:[0-9a-f]{64}$" }
         image_config: { type: object, additionalProperties: true, description: The runtime configuration of the image. }
+        process_images:
+          type: object
+          description: The images of the processes that have their own, by process type. Absent if none has.
+          additionalProperties:
+            type: object
+            required: [image_ref, image_digest, resolved_digests, image_config]
+            properties:
+              image_ref: { type: string }
+              image_digest: { type: string, pattern: "^sha256:[0-9a-f]{64}$" }
+              resolved_digests: { type: array, items: { $ref: "#/components/schemas/ResolvedDigest" } }
+              image_config: { type: object, additionalProperties: true }
         manifest: { type: object, additionalProperties: true, description: The manifest as normalized JSON. }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }

@@ -14,6 +14,7 @@
 #include "clock.h"
 #include "container.h"
 #include "exec.h"
+#include "files.h"
 #include "forward.h"
 #include "frame.h"
 #include "freeze.h"
@@ -217,6 +218,17 @@ static void prestart_ended(int status) {
     }
 }
 
+static bool write_file(const struct config_file *file) {
+    char *directory = vt_copy(file->path, (size_t)(strrchr(file->path, '/') - file->path) + 1);
+    bool written = make_directories(directory) && file_replace(file->path, file->content, strlen(file->content), boot.config.uid,
+                                                               boot.config.gid, file->executable ? 0755 : 0644);
+    if (!written) {
+        log_system("cannot write the file %s of the manifest: %s", file->path, strerror(errno));
+    }
+    free(directory);
+    return written;
+}
+
 static void after_secrets(const char *failure) {
     if (boot.phase != SECRETS) {
         return;  // stopped meanwhile
@@ -236,6 +248,12 @@ static void after_secrets(const char *failure) {
             return;
         }
         boot_mark("volumes");
+    }
+    for (size_t i = 0; boot.options->pid1 && i < boot.config.file_count; i++) {
+        if (!write_file(&boot.config.files[i])) {
+            boot_fail("rootfs_build_failed", "file", "a file of the manifest could not be written");
+            return;
+        }
     }
     next_prestart();
 }

@@ -401,10 +401,32 @@ static void read_volumes(struct check *c, struct config *config, const struct js
     }
 }
 
+static void read_files(struct check *c, struct config *config, const struct json *document) {
+    static const char *const keys[] = {"path", "content", "executable", NULL};
+    const struct json *list = json_member(document, "files") != NULL ? array(c, document, "files", CONFIG_FILES) : NULL;
+    for (const struct json *f = list ? list->child : NULL; f != NULL; f = f->next) {
+        struct config_file *file = &config->files[config->file_count++];
+        if (!known_keys(c, f, "files", keys)) {
+            return;
+        }
+        file->path = text(c, f, "path", 4095);
+        if (file->path != NULL && !is_mount_target(file->path)) {
+            bad(c, "files.path: not an allowed path");
+        }
+        const char *content = json_text(f, "content");
+        if (content == NULL) {
+            bad(c, "files.content: not a text");
+            return;
+        }
+        file->content = vt_copy(content, strlen(content));
+        file->executable = boolean(c, f, "executable");
+    }
+}
+
 bool config_read(struct config *config, const struct json *document, char *error, size_t error_size) {
     static const char *const keys[] = {"version", "instance_id", "hostname", "process", "prestart",    "network",
                                        "secrets", "scratch", "scratch_bytes", "volumes",  "stop_signal", "stop_grace_ms",
-                                       "secrets_env", "secrets_files", NULL};
+                                       "secrets_env", "secrets_files", "files", NULL};
     struct check c = {.error = error, .size = error_size};
     *config = (struct config){0};
     if (!known_keys(&c, document, "config", keys)) {
@@ -435,6 +457,7 @@ bool config_read(struct config *config, const struct json *document, char *error
         config->scratch_bytes = (uint64_t)integer(&c, document, "scratch_bytes", 1, (int64_t)1 << 44);
     }
     read_volumes(&c, config, document);
+    read_files(&c, config, document);
     config->stop_signal = signal_number(json_text(document, "stop_signal"));
     if (config->stop_signal == 0) {
         bad(&c, "stop_signal: not TERM INT HUP QUIT USR1 USR2 KILL");
@@ -496,6 +519,10 @@ void config_free(struct config *config) {
     }
     for (size_t i = 0; i < config->volume_count; i++) {
         free(config->volumes[i].path);
+    }
+    for (size_t i = 0; i < config->file_count; i++) {
+        free(config->files[i].path);
+        free(config->files[i].content);
     }
     *config = (struct config){0};
 }

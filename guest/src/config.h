@@ -10,6 +10,7 @@
 #include "json.h"
 
 enum { CONFIG_GROUPS = 64, CONFIG_PRESTART = 2, CONFIG_VOLUMES = 8, CONFIG_DNS = 3, CONFIG_SEARCH = 6, CONFIG_JOINED = 3 };
+enum { CONFIG_FILES = 32 };
 
 struct config_prestart {
     char **argv;
@@ -20,6 +21,12 @@ struct config_volume {
     char *path;
     unsigned char uuid[16];
     bool read_only;
+};
+
+struct config_file {
+    char *path;
+    char *content;
+    bool executable;
 };
 
 // An interface beside eth0 (network.md §5).
@@ -72,6 +79,8 @@ struct config {
     uint64_t scratch_bytes;  // of a kept one
     struct config_volume volumes[CONFIG_VOLUMES];
     size_t volume_count;
+    struct config_file files[CONFIG_FILES];
+    size_t file_count;
     int stop_signal;
     int image_stop_signal;  // replaces stop_signal and goes to the main process only; 0: none
     int stop_grace_ms;

@@ -57,6 +57,8 @@ static void a_valid_config_is_read_whole(void) {
 
 static void optional_keys_are_checked_and_variables_are_replaced(void) {
     refused("\"secrets\":true", "\"secrets\":true,\"secrets_env\":1", "secrets_env:");
+    refused("\"secrets\":true", "\"secrets\":true,\"files\":[{\"path\":\"/proc/a\",\"content\":\"\",\"executable\":false}]", "files.path:");
+    refused("\"secrets\":true", "\"secrets\":true,\"files\":[{\"path\":\"/etc/a\",\"executable\":false}]", "files.content:");
     refused("\"secrets\":true", "\"secrets\":true,\"x_image_stop_signal\":65", "x_image_stop_signal:");
     struct config config;
     char error[256] = "";

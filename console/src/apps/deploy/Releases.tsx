@@ -72,6 +72,12 @@ export function Release({ context, id }: EnvProps & { id: string }) {
                   Image: <span class="mono">{release.image_ref}</span>,
                   Digest: <span class="mono">{release.image_digest}</span>,
                   Platforms: release.resolved_digests.map(({ os, arch }) => `${os}/${arch}`).join(', '),
+                  ...Object.fromEntries(
+                    Object.entries(release.process_images ?? {}).map(([name, { image_ref, image_digest }]) => [
+                      `Image of ${name}`,
+                      <span key={name} class="mono">{`${image_ref} (${image_digest.slice(7, 19)})`}</span>,
+                    ]),
+                  ),
                   Created: <Time value={release.created_at} />,
                 }}
               />

@@ -130,6 +130,11 @@ function PlanChanges({ context: { app, env }, plan }: EnvProps & { plan: Plan })
         ))}
       </div>
       {plan.destructive && <Notice tone="warn">This plan contains destructive changes.</Notice>}
+      {plan.warnings?.map((warning) => (
+        <Notice key={warning} tone="warn">
+          {`Warning: ${warning}.`}
+        </Notice>
+      ))}
     </div>
   );
 }

@@ -17,6 +17,7 @@ import dev.vt.api.node.LogQuery;
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.proto.InstanceStatus;
 import dev.vt.api.proto.OpenExec;
 import dev.vt.api.proto.OpenLogs;
@@ -324,6 +325,19 @@ class AgentTest {
         assertThat(call.records.getFirst().path("stream").asText()).isEqualTo("system");
         call.cancel();
         Await.until("ended", () -> call.ended);
+    }
+
+    @Test
+    void deliversOnlyTheSelectedSecrets() {
+        server.secrets.put("secver_1", "# VT_SECRETS_V1\nA=one\nB=base64:dHdv==\nOTHER=three\n".getBytes(UTF_8));
+        Map<String, String> only = Map.of("Z", "A", "B", "B", "UNSET", "UNSET");
+        server.send(Workloads.plan(
+                1,
+                web().secrets(new WorkloadSpec.Secrets(true, "secver_1", true, false, only))
+                        .running(1)));
+        server.awaitStatus(ID, "ready");
+
+        assertThat(new String(node.host.secretsFile(ID), UTF_8)).isEqualTo("# VT_SECRETS_V1\nB=base64:dHdv==\nZ=one\n");
     }
 
     @Test

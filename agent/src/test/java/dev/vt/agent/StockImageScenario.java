@@ -144,7 +144,7 @@ final class StockImageScenario {
                                 null,
                                 List.of(prestart),
                                 List.of("from", "manifest")),
-                        new WorkloadSpec.Secrets(true, "secver_1", true, true),
+                        new WorkloadSpec.Secrets(true, "secver_1", true, true, null),
                         new WorkloadSpec.Startup(120, 80, true),
                         80)));
     }

@@ -166,7 +166,8 @@ public final class SchedulerBench {
                 false,
                 instances,
                 List.of(),
-                null);
+                null,
+                List.of());
     }
 
     private static List<InstanceView> instances(int group, int count, int nodes) {

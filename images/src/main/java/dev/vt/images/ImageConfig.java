@@ -1,11 +1,14 @@
 package dev.vt.images;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param user a name or number, optionally with {@code :group}; null for root
  * @param stopSignal null for the platform's default
  * @param exposedPorts as written, for example {@code 8080/tcp}, sorted
+ * @param volumes the paths of {@code VOLUME}, sorted; absent in what earlier versions stored
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -32,20 +36,35 @@ public record ImageConfig(
         @Nullable String workingDir,
         @Nullable String user,
         @Nullable String stopSignal,
-        List<String> exposedPorts) {
+        List<String> exposedPorts,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> volumes) {
     public ImageConfig {
         entrypoint = List.copyOf(entrypoint);
         cmd = List.copyOf(cmd);
         env = List.copyOf(env);
         exposedPorts = List.copyOf(exposedPorts);
+        volumes = List.copyOf(volumes);
+    }
+
+    /** For an image without volumes. */
+    public ImageConfig(
+            String os,
+            String architecture,
+            List<String> entrypoint,
+            List<String> cmd,
+            List<String> env,
+            @Nullable String workingDir,
+            @Nullable String user,
+            @Nullable String stopSignal,
+            List<String> exposedPorts) {
+        this(os, architecture, entrypoint, cmd, env, workingDir, user, stopSignal, exposedPorts, List.of());
     }
 
     /** Reads {@code application/vnd.oci.image.config.v1+json} and Docker's form of it; unknown fields are ignored. */
     public static ImageConfig ofOci(JsonNode document) {
         JsonNode config = document.path("config");
-        List<String> ports = new ArrayList<>();
-        config.path("ExposedPorts").fieldNames().forEachRemaining(ports::add);
-        ports.sort(null);
         return new ImageConfig(
                 document.path("os").asText(""),
                 document.path("architecture").asText(""),
@@ -55,11 +74,16 @@ public record ImageConfig(
                 textOrNull(config.path("WorkingDir")),
                 textOrNull(config.path("User")),
                 textOrNull(config.path("StopSignal")),
-                ports);
+                sortedKeys(config.path("ExposedPorts")),
+                sortedKeys(config.path("Volumes")));
     }
 
     public Platform platform() {
         return new Platform(os, architecture);
+    }
+
+    private static List<String> sortedKeys(JsonNode object) {
+        return object.properties().stream().map(Map.Entry::getKey).sorted().toList();
     }
 
     private static List<String> texts(JsonNode array) {

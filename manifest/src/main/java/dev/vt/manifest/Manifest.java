@@ -6,6 +6,8 @@ import dev.vt.kernel.Digests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A valid manifest in normalized form. Immutable. */
 public final class Manifest {
@@ -69,6 +71,16 @@ public final class Manifest {
 
     public Optional<String> imageRef() {
         return text("image", "ref");
+    }
+
+    /** Returns the image reference of each process that has its own. */
+    public SortedMap<String, String> processImages() {
+        SortedMap<String, String> images = new TreeMap<>();
+        normalized.path("processes").properties().stream()
+                .filter(process -> process.getValue().has("image"))
+                .forEach(process -> images.put(
+                        process.getKey(), process.getValue().get("image").asText()));
+        return images;
     }
 
     public List<String> processNames() {

@@ -2,6 +2,8 @@ package dev.vt.manifest;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
@@ -10,6 +12,7 @@ import dev.vt.kernel.Json;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One process type of an environment, including the settings it inherits from {@code env} and {@code deploy}.
  *
+ * @param image null to use the image of the app
+ * @param dependsOn the processes that start before this one
+ * @param secretsOnly the secret for each name that the process receives; null if it receives all
  * @param command null to use the image's entrypoint and cmd
  * @param args null to use the image's cmd, or no arguments if {@code command} is set
  * @param schedule null for a long-running process
@@ -35,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ProcessSpec(
         String name,
+        @Nullable String image,
+        List<String> dependsOn,
         @Nullable List<String> command,
         @Nullable List<String> args,
         @Nullable CronSchedule schedule,
@@ -49,9 +57,11 @@ public record ProcessSpec(
         List<Port> ports,
         @Nullable Health health,
         List<Mount> mounts,
+        List<File> files,
         boolean secretsRequired,
         boolean secretsEnv,
         boolean secretsFiles,
+        @Nullable Map<String, String> secretsOnly,
         Stop stop,
         boolean stopSignalFromImage,
         Placement placement,
@@ -61,12 +71,15 @@ public record ProcessSpec(
     private static final int DEFAULT_SCHEDULE_TIMEOUT_SECONDS = 3600;
 
     public ProcessSpec {
+        dependsOn = List.copyOf(dependsOn);
+        secretsOnly = secretsOnly == null ? null : Collections.unmodifiableMap(new TreeMap<>(secretsOnly));
         args = args == null ? null : List.copyOf(args);
         command = command == null ? null : List.copyOf(command);
         vars = Collections.unmodifiableSortedMap(new TreeMap<>(vars));
         prestart = List.copyOf(prestart);
         ports = List.copyOf(ports);
         mounts = List.copyOf(mounts);
+        files = List.copyOf(files);
     }
 
     @JsonNaming(SnakeCaseStrategy.class)
@@ -122,10 +135,19 @@ public record ProcessSpec(
             int timeoutSeconds,
             int gracePeriodSeconds,
             int successThreshold,
-            int failureThreshold) {}
+            int failureThreshold,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            Map<String, String> headers) {
+        public Health {
+            headers = Collections.unmodifiableMap(new TreeMap<>(headers));
+        }
+    }
 
     @JsonNaming(SnakeCaseStrategy.class)
     public record Mount(String volume, String path, boolean readOnly) {}
+
+    public record File(String path, String content, boolean executable) {}
 
     /**
      * The stop signal and grace period of a process.
@@ -203,6 +225,8 @@ public record ProcessSpec(
         resolved.remove("prestart_timeout_seconds");
         return new ProcessSpec(
                 name,
+                process.has("image") ? process.get("image").asText() : null,
+                strings(process.path("depends_on")),
                 process.has("command") ? strings(process.get("command")) : null,
                 process.has("args") ? strings(process.get("args")) : null,
                 process.has("schedule")
@@ -219,15 +243,23 @@ public record ProcessSpec(
                 EffectiveManifest.list(process.path("ports"), Port.class),
                 process.has("health") ? Json.convert(process.get("health"), Health.class) : null,
                 EffectiveManifest.list(process.path("mounts"), Mount.class),
+                EffectiveManifest.list(process.path("files"), File.class),
                 process.path("secrets").path("required").asBoolean(),
                 process.path("secrets").path("env").asBoolean(),
                 process.path("secrets").path("files").asBoolean(),
+                process.path("secrets").has("only") ? selection(process.at("/secrets/only")) : null,
                 stop,
                 stop.signal().equals("TERM") && !process.has(Normalizer.EXPLICIT_TERM),
                 Json.convert(process.path("placement"), Placement.class),
                 Json.convert(rollout, Rollout.class),
                 document.path("image").path("pull_policy").asText().equals("always"),
                 new ProcessSettings(resolved));
+    }
+
+    private static Map<String, String> selection(JsonNode entries) {
+        Map<String, String> secrets = new TreeMap<>();
+        strings(entries).forEach(entry -> secrets.put(entry.replaceFirst("=.*", ""), entry.replaceFirst(".*=", "")));
+        return secrets;
     }
 
     private static List<String> strings(JsonNode array) {

@@ -50,6 +50,7 @@ final class RuleCheck {
         rules.volumes();
         rules.processes.forEach((name, process) -> rules.process(new Fields(process)));
         new TaskRules(rules.root, rules.processes, findings).check();
+        new DependencyRules(rules.processes, findings).check();
         new RouteRules(rules.root, rules.processes, findings).check();
     }
 
@@ -91,13 +92,24 @@ final class RuleCheck {
                     .ifPresent(retries ->
                             findings.add(E_RESTART_RETRIES, retries.at(), "applies only with policy = \"on-failure\""));
         }
+        secretNames(process.sub("secrets"));
         ports(process);
         health(process);
         mounts(process);
+        files(process);
         scaling(process);
         placement(process.sub("placement"));
         if (process.elements("mounts").isEmpty()) {
             rollout(process.sub("deploy"), root.sub("deploy"));
+        }
+    }
+
+    private void secretNames(Fields secrets) {
+        Set<String> names = new HashSet<>();
+        for (Text entry : secrets.texts("only")) {
+            if (!names.add(entry.value().replaceFirst("=.*", ""))) {
+                findings.add(E_DUPLICATE, entry.at(), "this name is listed twice");
+            }
         }
     }
 
@@ -163,7 +175,10 @@ final class RuleCheck {
                             health.at().column()),
                     "path is required for an http check");
         } else if (!http) {
-            health.any("path").ifPresent(path -> findings.add(E_VALUE, path.at(), "applies only with type = \"http\""));
+            for (String key : List.of("path", "headers")) {
+                health.any(key)
+                        .ifPresent(value -> findings.add(E_VALUE, value.at(), "applies only with type = \"http\""));
+            }
         }
         long interval = health.whole("interval_seconds").map(Whole::value).orElse(10L);
         long timeout = health.whole("timeout_seconds").map(Whole::value).orElse(2L);
@@ -286,6 +301,28 @@ final class RuleCheck {
                     paths.add(path.value());
                 }
             });
+        }
+    }
+
+    private void files(Fields process) {
+        Set<String> paths = new HashSet<>();
+        for (Fields file : process.elements("files")) {
+            file.text("path").ifPresent(path -> {
+                MountPaths.problem(path.value(), List.of())
+                        .ifPresent(problem -> findings.add(E_MOUNT_PATH, path.at(), problem));
+                if (!paths.add(path.value())) {
+                    findings.add(E_DUPLICATE, path.at(), "the process has two files at this path");
+                }
+            });
+            file.text("content")
+                    .ifPresent(
+                            content -> SecretPatterns.find(content.value())
+                                    .ifPresent(
+                                            secret -> findings.add(
+                                                    E_SECRET_VALUE,
+                                                    content.at(),
+                                                    "contains " + secret
+                                                            + "; manifests are stored permanently, so use vt secrets set and secrets.files instead")));
         }
     }
 }

@@ -10,7 +10,8 @@ import java.util.Map;
 /** Validation rules of release commands and scheduled processes. */
 final class TaskRules {
     /** Keys that only apply to instances that keep running. */
-    private static final List<String> NOT_WITH_SCHEDULE = List.of("ports", "health", "mounts", "scaling", "restart");
+    private static final List<String> NOT_WITH_SCHEDULE =
+            List.of("ports", "health", "mounts", "scaling", "restart", "depends_on");
 
     private final Fields root;
     private final Map<String, Table> processes;

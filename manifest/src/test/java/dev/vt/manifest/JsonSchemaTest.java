@@ -31,6 +31,7 @@ class JsonSchemaTest {
     /** Fixtures whose error has such a code but involves several keys. */
     private static final Set<String> JOINED = Set.of(
             "E_OVERRIDE-merged.toml",
+            "E_VALUE-dependencies.toml",
             "E_VALUE-http-routes.toml",
             "E_VALUE-tasks.toml",
             "E_RANGE-health-timeout.toml",

@@ -11,6 +11,7 @@ import dev.vt.manifest.schema.Shape.MapShape;
 import dev.vt.manifest.schema.Shape.TableShape;
 import dev.vt.manifest.toml.TomlNode.Table;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +92,8 @@ class OverridesTest {
         assertThat(staging.vars()).containsEntry("APP_ENV", "staging").containsEntry("LOG_LEVEL", "debug");
         assertThat(staging.resources()).isEqualTo(new ProcessSpec.Resources(256L << 20, 125, 2L << 30));
         assertThat(staging.scaling()).isEqualTo(new ProcessSpec.Scaling(1, 8));
-        assertThat(staging.health()).isEqualTo(new ProcessSpec.Health(8443, "http", "/healthz", 30, 1, 20, 2, 4));
+        assertThat(staging.health())
+                .isEqualTo(new ProcessSpec.Health(8443, "http", "/healthz", 30, 1, 20, 2, 4, Map.of()));
         assertThat(staging.placement().require()).isEmpty();
         assertThat(staging.placement().spreadBy()).isEqualTo("rack");
         assertThat(base.deploy()).isEqualTo(new ProcessSpec.Rollout(2, 1, 60, 300, 5, true));

@@ -36,6 +36,10 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
     int starts;
     Placement.@Nullable Blocked blocked;
 
+    /** Set before {@link #assess} if the group waits for another. It then starts nothing, and its old instances keep running. */
+    @Nullable
+    Missing held;
+
     GroupPass(Pass pass, GroupView group) {
         this.pass = pass;
         this.group = group;

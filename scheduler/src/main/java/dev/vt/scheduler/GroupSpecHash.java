@@ -20,6 +20,7 @@ public final class GroupSpecHash {
     public record Attachment(String volumeId, String path, boolean readOnly) {}
 
     /**
+     * @param version the id of the release, or the digest of the process's own image
      * @param process the settings of the process that define its instances, as the manifest's schema selects them
      * @param attachments in any order
      * @param restartId of the newest {@code env.restart_requested} for the process
@@ -27,14 +28,14 @@ public final class GroupSpecHash {
      * @return {@code sha256:} and 64 hexadecimal digits
      */
     public static String compute(
-            String releaseId,
+            String version,
             JsonNode process,
             List<Attachment> attachments,
             @Nullable String secretsVersionId,
             @Nullable String restartId,
             @Nullable String driver) {
         ObjectNode document = Json.object();
-        document.put("release_id", releaseId);
+        document.put("release_id", version);
         document.set("process", process);
         ArrayNode mounts = document.putArray("attachments");
         attachments.stream()

@@ -68,6 +68,8 @@ final class InPlacePass extends GroupPass {
             leave(instance, Reasons.VOLUME_MOVING);
         } else if (pass.node(instance).map(NodeView::drainForced).orElse(false) && pass.onDrainingNode(instance)) {
             leave(instance, Reasons.NODE_DRAINING);
+        } else if (held != null) {
+            keeper = instance;
         } else if (!matches(instance)) {
             replaceOld(instance);
         } else if (failed(instance)) {
@@ -129,7 +131,7 @@ final class InPlacePass extends GroupPass {
 
     @Override
     void demand() {
-        starts = wanted > 0 && !moving && keeper == null && holding == 0 ? 1 : 0;
+        starts = wanted > 0 && !moving && held == null && keeper == null && holding == 0 ? 1 : 0;
     }
 
     @Override
@@ -147,6 +149,8 @@ final class InPlacePass extends GroupPass {
             missing = Missing.progress(Reasons.STARTING, "not ready yet: 1 of 1");
         } else if (moving && wanted > 0 && missing == null) {
             missing = Missing.progress(Reasons.VOLUME_MOVING, "starts again when its volume is on the other node");
+        } else if (missing == null && held != null) {
+            missing = held;
         } else if (missing == null && holding > 0 && keeper == null) {
             missing = waitingForStop();
         }

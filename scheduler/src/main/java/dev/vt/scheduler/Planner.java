@@ -36,11 +36,9 @@ public final class Planner {
     public Plan plan(Snapshot snapshot, SchedulerConfig config, Instant logTime, IdSource ids) {
         Pass pass = new Pass(snapshot, config, logTime);
         List<GroupPass> groups = new ArrayList<>(snapshot.groups().size());
-        for (GroupView group : snapshot.groups()) {
-            GroupPass one = GroupPass.of(pass, group);
-            one.assess();
-            groups.add(one);
-        }
+        snapshot.groups().forEach(group -> groups.add(GroupPass.of(pass, group)));
+        StartOrder.hold(groups);
+        groups.forEach(GroupPass::assess);
         for (GroupPass group : groups) {
             if (group instanceof RollingPass rolling) {
                 rolling.countEvictions();

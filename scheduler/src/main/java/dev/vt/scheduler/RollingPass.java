@@ -184,7 +184,7 @@ final class RollingPass extends GroupPass {
 
     @Override
     void demand() {
-        if (spec == null) {
+        if (spec == null || held != null) {
             return;
         }
         needed = Math.max(0, wanted - keepers.size() - waiting);
@@ -218,7 +218,7 @@ final class RollingPass extends GroupPass {
     @Override
     void settle() {
         boolean drainFirst = false;
-        if (spec != null && !outgoing.isEmpty() && !replacements.stalled()) {
+        if (spec != null && held == null && !outgoing.isEmpty() && !replacements.stalled()) {
             boolean anyoneWent = drainWhatMay(spec);
             drainFirst = !anyoneWent && drainFirst(spec);
         }
@@ -290,6 +290,9 @@ final class RollingPass extends GroupPass {
     }
 
     private @Nullable Missing missing(boolean drainFirst) {
+        if (held != null) {
+            return held;
+        }
         if (replacements.stalled() && ready(keepers) < wanted) {
             return stalled();
         }

@@ -52,7 +52,8 @@ class DeterminismTest {
                         group.envDeleted(),
                         instances,
                         group.failures().reversed(),
-                        group.blocked()));
+                        group.blocked(),
+                        group.dependsOn()));
             }
             Collections.shuffle(groups, random);
             Snapshot shuffled = Snapshot.of(

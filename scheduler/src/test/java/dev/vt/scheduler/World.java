@@ -108,6 +108,7 @@ final class World {
         List<String> architectures = List.of();
         List<String> capabilities = List.of();
         List<String> volumes = List.of();
+        List<String> dependsOn = List.of();
         boolean secretsMissing;
         boolean envDeleted;
         int scale = 1;
@@ -409,7 +410,8 @@ final class World {
                     group.envDeleted,
                     members,
                     failures,
-                    group.blocked));
+                    group.blocked,
+                    group.dependsOn));
         }
         return views;
     }

@@ -67,7 +67,10 @@ final class GuestConfigs {
                 secrets != null && secrets.env(),
                 secrets != null && secrets.files(),
                 imageStopSignal(spec.lifecycle(), image),
-                RunOnce.appliesTo(spec) ? true : null);
+                RunOnce.appliesTo(spec) ? true : null,
+                spec.process().files().stream()
+                        .map(file -> new GuestConfig.File(file.path(), file.content(), file.executable()))
+                        .toList());
     }
 
     /** Returns the IPv4 settings of {@code eth0}, which follow from its IPv6 address. */

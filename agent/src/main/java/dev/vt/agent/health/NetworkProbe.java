@@ -15,7 +15,12 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class NetworkProbe implements NodeServices.Probe {
     private static final Logger log = LoggerFactory.getLogger(NetworkProbe.class);
     private static final int MAX_ANSWER = 64 << 10;
+    private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.\\d (\\d{3})\\b");
     private static final Duration GUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private final boolean overlay;
@@ -95,13 +101,28 @@ public final class NetworkProbe implements NodeServices.Probe {
         if (!health.type().equals("http")) {
             return Optional.empty();
         }
-        String path = health.path();
-        String request = "GET " + (path == null || path.isEmpty() ? "/" : path) + " HTTP/1.1\r\nHost: ["
-                + spec.network().address() + "]:" + health.port()
-                + "\r\nUser-Agent: vt-health\r\nAccept: */*\r\nConnection: close\r\n\r\n";
-        output.write(request.getBytes(StandardCharsets.ISO_8859_1));
+        output.write(request(spec, health).getBytes(StandardCharsets.ISO_8859_1));
         output.flush();
-        return isHealthy(statusLine(input)) ? Optional.empty() : Optional.of("status");
+        return failure(statusLine(input));
+    }
+
+    /** Frameworks such as Django and Rails refuse a request for a host that they do not know. */
+    static String request(WorkloadSpec spec, WorkloadSpec.Health health) {
+        String hostname = spec.startup() == null ? null : spec.startup().hostname();
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.put(
+                "Host",
+                Objects.requireNonNullElse(hostname, "[" + spec.network().address() + "]:" + health.port()));
+        headers.put("User-Agent", "vt-health");
+        headers.put("Accept", "*/*");
+        headers.putAll(health.headers());
+        headers.put("Connection", "close");
+        String path = health.path();
+        StringBuilder request =
+                new StringBuilder("GET " + (path == null || path.isEmpty() ? "/" : path) + " HTTP/1.1\r\n");
+        headers.forEach(
+                (name, value) -> request.append(name).append(": ").append(value).append("\r\n"));
+        return request.append("\r\n").toString();
     }
 
     /** Reads the status line and ignores the rest of the response. */
@@ -117,16 +138,13 @@ public final class NetworkProbe implements NodeServices.Probe {
         return line.toString().strip();
     }
 
-    static boolean isHealthy(String statusLine) {
-        String[] parts = statusLine.split(" ", 3);
-        if (parts.length < 2 || !parts[0].startsWith("HTTP/1.")) {
-            return false;
+    private static Optional<String> failure(String statusLine) {
+        Matcher status = STATUS_LINE.matcher(statusLine);
+        if (!status.lookingAt()) {
+            return Optional.of("status");
         }
-        try {
-            int status = Integer.parseInt(parts[1]);
-            return status >= 200 && status <= 399;
-        } catch (NumberFormatException e) {
-            return false;
-        }
+        return Optional.of(status.group(1))
+                .filter(code -> !code.matches("[23].."))
+                .map(code -> "status " + code);
     }
 }

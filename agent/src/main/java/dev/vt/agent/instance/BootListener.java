@@ -4,6 +4,7 @@ import dev.vt.agent.actor.Mailbox;
 import dev.vt.agent.boot.BootJob;
 import dev.vt.agent.boot.BootOutcome;
 import dev.vt.agent.log.LogOrigin;
+import dev.vt.agent.secret.SecretSelection;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.channel.ChannelException;
@@ -123,7 +124,8 @@ final class BootListener implements BootJob.Listener {
             if (wanted == null || wanted.versionId() == null) {
                 throw new SecretsUnavailableException("format_invalid");
             }
-            return node.host().secrets().read(known.id(), wanted.versionId());
+            byte[] file = node.host().secrets().read(known.id(), wanted.versionId());
+            return wanted.only() == null ? file : SecretSelection.apply(file, wanted.only());
         }
 
         @Override

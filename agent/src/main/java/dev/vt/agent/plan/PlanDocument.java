@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -228,7 +229,8 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
     private static boolean isComplete(Assignment assignment) {
         WorkloadSpec spec = assignment.workload();
         return spec != null
-                && (WorkloadSpec.V1.equals(spec.specVersion()) || WorkloadSpec.V2.equals(spec.specVersion()))
+                && Stream.of(WorkloadSpec.V1, WorkloadSpec.V2, WorkloadSpec.V3)
+                        .anyMatch(known -> known.equals(spec.specVersion()))
                 && assignment.instanceId().equals(spec.instanceId())
                 && spec.orgId() != null
                 && spec.appId() != null

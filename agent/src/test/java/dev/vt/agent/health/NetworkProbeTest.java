@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.agent.testing.Workloads;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.node.WorkloadSpec.Health;
+import dev.vt.kernel.Json;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
@@ -19,6 +21,7 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -33,10 +36,24 @@ class NetworkProbeTest {
         assertThat(answered("HTTP/1.1 200 OK")).isEmpty();
         assertThat(answered("HTTP/1.0 204")).isEmpty();
         assertThat(answered("HTTP/1.1 302 Found\r\nLocation: http://[::1]:1/")).isEmpty();
-        for (String other :
-                new String[] {"HTTP/1.1 404 Not Found", "HTTP/1.1 500 No", "SSH-2.0-x", "HTTP/1.1 abc", ""}) {
+        assertThat(answered("HTTP/1.1 404 Not Found")).contains("status 404");
+        assertThat(answered("HTTP/1.1 500 No")).contains("status 500");
+        for (String other : new String[] {"SSH-2.0-x", "HTTP/1.1 abc", ""}) {
             assertThat(answered(other)).as(other).contains("status");
         }
+    }
+
+    @Test
+    void aCheckAsksForTheHostnameOfTheRouteUnlessAHeaderNamesAnother() {
+        ObjectNode document = (ObjectNode) Json.toTree(spec());
+        document.set("startup", Json.toTree(new WorkloadSpec.Startup(120, 80, false, "shop.example.com")));
+        WorkloadSpec routed = Json.convert(document, WorkloadSpec.class);
+        Health own = new Health("http", 80, "/", 1, 1, 1, 1, 1, Map.of("host", "localhost", "X-Check", "1"));
+
+        assertThat(NetworkProbe.request(routed, health("http", 80))).contains("\r\nHost: shop.example.com\r\n");
+        assertThat(NetworkProbe.request(routed, own))
+                .contains("\r\nHost: localhost\r\n", "\r\nX-Check: 1\r\n")
+                .doesNotContain("shop");
     }
 
     @Test

@@ -97,18 +97,12 @@ public record Workloads(
     }
 
     public Workloads secrets(String version) {
+        return secrets(new Secrets(true, version));
+    }
+
+    public Workloads secrets(Secrets delivery) {
         return new Workloads(
-                id,
-                repository,
-                digest,
-                argv,
-                health,
-                new Secrets(true, version),
-                lifecycle,
-                address,
-                memoryBytes,
-                boot,
-                mounts);
+                id, repository, digest, argv, health, delivery, lifecycle, address, memoryBytes, boot, mounts);
     }
 
     public Workloads restart(String policy, int maxRetries, int backoffS) {

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * {@code startup}, {@code lifecycle.stop_signal_explicit} and {@code image.pull_always}, so that instances started by
  * versions without these fields keep their hashes.
  *
- * @param specVersion {@link #V2} if an agent that only knows {@link #V1} would run the process incorrectly; such an
- *     agent then refuses it
+ * @param specVersion the lowest version that has all settings of the process, so that an older agent refuses it instead of running it
+ *     incorrectly
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -45,6 +47,8 @@ public record WorkloadSpec(
     public static final String V1 = "v1";
     /** Adds {@code process.args}, {@code secrets.env} and {@code secrets.files}. */
     public static final String V2 = "v2";
+    /** Adds {@code process.files}, {@code health.headers} and {@code secrets.only}. */
+    public static final String V3 = "v3";
 
     /** Documents of older servers have no mounts. */
     @SuppressWarnings("NullAway")
@@ -104,10 +108,20 @@ public record WorkloadSpec(
      * @param timeoutS how long a boot may fail its health check before it has passed once
      * @param port the value of {@code PORT}, unless a variable or secret sets it; absent: the process declares no port
      * @param awaitPorts without a health check, it is ready only once every declared TCP port accepts connections
+     * @param hostname the name that an HTTP check asks for; absent: the process has no route with a hostname
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Startup(int timeoutS, @Nullable Integer port, boolean awaitPorts) {}
+    public record Startup(
+            int timeoutS,
+            @Nullable Integer port,
+            boolean awaitPorts,
+            @Nullable String hostname) {
+        /** Without a hostname. */
+        public Startup(int timeoutS, @Nullable Integer port, boolean awaitPorts) {
+            this(timeoutS, port, awaitPorts, null);
+        }
+    }
 
     /**
      * The image to run.
@@ -163,12 +177,27 @@ public record WorkloadSpec(
             Map<String, String> vars,
             @Nullable String user,
             List<Prestart> prestart,
-            @Nullable List<String> args) {
+            @Nullable List<String> args,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<File> files) {
         public Process {
+            files = List.copyOf(files);
             argv = List.copyOf(argv);
             vars = Map.copyOf(vars);
             prestart = List.copyOf(prestart);
             args = args == null ? null : List.copyOf(args);
+        }
+
+        /** Without files. */
+        public Process(
+                List<String> argv,
+                @Nullable String workdir,
+                Map<String, String> vars,
+                @Nullable String user,
+                List<Prestart> prestart,
+                @Nullable List<String> args) {
+            this(argv, workdir, vars, user, prestart, args, List.of());
         }
 
         /** Without {@code args}. */
@@ -262,6 +291,9 @@ public record WorkloadSpec(
             String ipv6,
             @Nullable String ipv4) {}
 
+    /** A file that the guest's init writes before it starts the process. */
+    public record File(String path, String content, boolean executable) {}
+
     @JsonNaming(SnakeCaseStrategy.class)
     public record Port(String name, int port, String protocol) {}
 
@@ -280,7 +312,27 @@ public record WorkloadSpec(
             int timeoutS,
             int graceS,
             int success,
-            int failure) {}
+            int failure,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            Map<String, String> headers) {
+        public Health {
+            headers = Collections.unmodifiableMap(new TreeMap<>(headers));
+        }
+
+        /** Without headers. */
+        public Health(
+                String type,
+                int port,
+                @Nullable String path,
+                int intervalS,
+                int timeoutS,
+                int graceS,
+                int success,
+                int failure) {
+            this(type, port, path, intervalS, timeoutS, graceS, success, failure, Map.of());
+        }
+    }
 
     /**
      * The secrets of an instance and how they are delivered.
@@ -288,6 +340,7 @@ public record WorkloadSpec(
      * @param versionId may be absent only if secrets are not required
      * @param env whether the values are also environment variables
      * @param files whether the values are also files, {@code /run/secrets/NAME}
+     * @param only the secret for each name that the instance receives; absent if it receives all
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -299,10 +352,16 @@ public record WorkloadSpec(
             boolean env,
 
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            boolean files) {
+            boolean files,
+
+            @Nullable Map<String, String> only) {
+        public Secrets {
+            only = only == null ? null : Collections.unmodifiableMap(new TreeMap<>(only));
+        }
+
         /** Delivered only as {@code /run/secrets/platform.env}. */
         public Secrets(boolean required, @Nullable String versionId) {
-            this(required, versionId, false, false);
+            this(required, versionId, false, false, null);
         }
     }
 

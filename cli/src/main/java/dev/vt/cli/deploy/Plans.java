@@ -39,7 +39,10 @@ final class Plans {
             summary += " and " + destructive + " destructive " + (destructive == 1 ? "change" : "changes");
         }
         out.println(summary + (count == 0 ? "" : ".") + " Plan " + hash.substring(0, Math.min(8, hash.length())) + ".");
+        plan.as(Warnings.class).warnings().forEach(warning -> out.println("warning: " + Text.safe(warning)));
     }
+
+    record Warnings(List<String> warnings) {}
 
     /** {@code ~ process    web: memory 256Mi -> 512Mi; replaces 2}. */
     private static String line(Doc change) {

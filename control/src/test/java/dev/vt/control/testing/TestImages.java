@@ -21,6 +21,10 @@ public final class TestImages implements ImageSource {
 
     /** Stores content under a reference. Equal content has the same digest. */
     public String put(String reference, String content) {
+        return put(reference, content, List.of());
+    }
+
+    public String put(String reference, String content, List<String> volumes) {
         String digest = "sha256:" + Digests.sha256Hex(content.getBytes(StandardCharsets.UTF_8));
         ImageConfig config = new ImageConfig(
                 "linux",
@@ -31,7 +35,8 @@ public final class TestImages implements ImageSource {
                 "/",
                 null,
                 null,
-                List.of("8443/tcp"));
+                List.of("8443/tcp"),
+                volumes);
         images.put(
                 reference,
                 new ReleaseImage(

@@ -191,6 +191,10 @@ public final class LayoutWriter {
             ObjectNode ports = run.putObject("ExposedPorts");
             config.exposedPorts().forEach(ports::putObject);
         }
+        if (!config.volumes().isEmpty()) {
+            ObjectNode volumes = run.putObject("Volumes");
+            config.volumes().forEach(volumes::putObject);
+        }
         document.putObject("rootfs").put("type", "layers").putArray("diff_ids").add(diffId.toString());
         return document;
     }

@@ -49,6 +49,10 @@ public final class ManifestSchema {
             192,
             "!" + LABEL_KEY + "|" + LABEL_KEY + "(?:!?=[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?)?",
             "key=value, key!=value, key or !key");
+    private static final Shape IMAGE_REFERENCE =
+            new TextShape(1, 512, IMAGE_REF, "E_IMAGE_REF", "an OCI reference with a tag or a sha256 digest");
+    private static final Shape SECRET_SELECTION =
+            formed(1, 257, VARIABLE.pattern() + "(?:=" + VARIABLE.pattern() + ")?", "NAME or NAME=SECRET");
     private static final Shape PROCESS_NAME = formed(1, 32, NAME.pattern(), "the name of a process");
 
     private static final KnownKey APP = key(
@@ -70,12 +74,7 @@ public final class ManifestSchema {
                     table(
                             key(
                                     "ref",
-                                    new TextShape(
-                                            1,
-                                            512,
-                                            IMAGE_REF,
-                                            "E_IMAGE_REF",
-                                            "an OCI reference with a tag or a sha256 digest"),
+                                    IMAGE_REFERENCE,
                                     "OCI image reference. May be given on the command line instead."),
                             key(
                                             "pull_policy",
@@ -190,6 +189,15 @@ public final class ManifestSchema {
                             .mandatory(),
                     key("type", choice("tcp", "http"), "Protocol of the check.").or("tcp"),
                     key("path", formed(1, 1024, "/.*", "a path that starts with /"), "Request path of an http check."),
+                    key(
+                            "headers",
+                            new MapShape(
+                                    "header",
+                                    Pattern.compile("[A-Za-z][A-Za-z0-9-]{0,63}"),
+                                    formed(1, 1024, "[ -~]*", "printable ASCII text"),
+                                    0,
+                                    16),
+                            "Request headers of an http check. Host defaults to the hostname of the process's route."),
                     key("interval_seconds", new IntegerShape(1, 3600), "Time between checks.")
                             .or(10),
                     key(
@@ -235,6 +243,20 @@ public final class ManifestSchema {
                     "Volumes to mount. A process with mounts has at most one replica.")
             .or(List.of());
 
+    private static final KnownKey FILES = key(
+            "files",
+            new ListShape(
+                    table(
+                            key("path", text(1, 1024), "Absolute path in the guest. It replaces a file of the image.")
+                                    .mandatory(),
+                            key("content", text(0, 65_536), "Text of the file. Must not contain secrets.")
+                                    .mandatory(),
+                            key("executable", new FlagShape(), "Give the file mode 0755 instead of 0644.")
+                                    .or(false)),
+                    0,
+                    32),
+            "Files that are written at each start, before the command. They belong to the user of the process.");
+
     private static final KnownKey SECRETS = key(
                     "secrets",
                     table(
@@ -245,6 +267,10 @@ public final class ManifestSchema {
                                     .or(false),
                             key("env", new FlagShape(), "Also pass each secret as an environment variable."),
                             key("files", new FlagShape(), "Also write each secret to /run/secrets/NAME."),
+                            key(
+                                    "only",
+                                    new ListShape(SECRET_SELECTION, 0, 256),
+                                    "Deliver only these secrets. NAME=SECRET delivers SECRET under another name. Defaults to all."),
                             unsupported(
                                     "path",
                                     "the secrets file is always /run/secrets/platform.env; create a symbolic link to it if another path is needed")),
@@ -368,6 +394,15 @@ public final class ManifestSchema {
                             NAME,
                             table(
                                     key(
+                                            "image",
+                                            IMAGE_REFERENCE,
+                                            "Image of this process. Defaults to that of the app. A deploy restarts the process only if this image or its settings have changed."),
+                                    key(
+                                                    "depends_on",
+                                                    new ListShape(PROCESS_NAME, 0, 16),
+                                                    "Processes that must be ready before a new version of this one starts. One whose restart policy is never must have exited with code 0.")
+                                            .outsideGroupHash(),
+                                    key(
                                             "command",
                                             ARGV,
                                             "Command and its arguments. Defaults to the image's ENTRYPOINT and CMD."),
@@ -392,6 +427,7 @@ public final class ManifestSchema {
                                     PORTS,
                                     HEALTH,
                                     MOUNTS.outsideGroupHash(),
+                                    FILES,
                                     SECRETS.outsideGroupHash(),
                                     STOP,
                                     PLACEMENT.outsideGroupHash(),

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *     this
  * @param task if true, init drops no output and waits until the host has received it and the exit code; an older init
  *     ignores this
+ * @param files at most 32, written after the volumes are mounted; an older init rejects this
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -57,12 +58,16 @@ public record GuestConfig(
         boolean secretsFiles,
 
         @JsonProperty("x_image_stop_signal") @Nullable Integer imageStopSignal,
-        @JsonProperty("x_task") @Nullable Boolean task) {
+        @JsonProperty("x_task") @Nullable Boolean task,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<File> files) {
     public static final int VERSION = 1;
 
     public GuestConfig {
         prestart = List.copyOf(prestart);
         volumes = List.copyOf(volumes);
+        files = List.copyOf(files);
     }
 
     /** With the secrets as one file and no stop signal from the image. */
@@ -95,8 +100,12 @@ public record GuestConfig(
                 false,
                 false,
                 null,
-                null);
+                null,
+                List.of());
     }
+
+    /** A file that belongs to the user of the workload. Missing directories are created. */
+    public record File(String path, String content, boolean executable) {}
 
     /**
      * The workload process. The host resolves user and group names; init uses only numeric ids.

@@ -123,7 +123,8 @@ final class GuestBootTest {
                 true,
                 true,
                 10,
-                null);
+                null,
+                List.of());
         try (GuestChannel channel = vm.open(events)) {
             channel.configure(database, TIMEOUT);
             Await.until(

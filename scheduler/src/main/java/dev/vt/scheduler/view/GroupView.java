@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param instances the unfinished instances: live, still wanted, or not yet reported stopped
  * @param failures the replacements since the hash or the desired count last changed
  * @param blocked null: not blocked
+ * @param dependsOn the process types of the same environment that start first
  */
 public record GroupView(
         GroupKey key,
@@ -24,8 +25,10 @@ public record GroupView(
         boolean envDeleted,
         List<InstanceView> instances,
         List<FailureView> failures,
-        @Nullable BlockedView blocked) {
+        @Nullable BlockedView blocked,
+        List<String> dependsOn) {
     public GroupView {
+        dependsOn = List.copyOf(dependsOn);
         instances = List.copyOf(instances);
         failures = List.copyOf(failures);
     }

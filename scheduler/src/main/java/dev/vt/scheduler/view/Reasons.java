@@ -30,6 +30,7 @@ public final class Reasons {
 
     // Why desired and actual differ although nothing is wrong.
     public static final String STARTING = "starting";
+    public static final String WAITING_FOR_DEPENDENCY = "waiting_for_dependency";
     public static final String ROLLING = "rolling";
     public static final String DRAINING = "draining";
     public static final String DRAIN_FIRST = "drain_first";

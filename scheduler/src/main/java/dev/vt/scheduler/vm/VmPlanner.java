@@ -48,7 +48,17 @@ public record VmPlanner(List<NodeView> nodes, List<Resident> residents, Schedule
                         .map(Resident::nodeId)
                         .toList();
         GroupView group = new GroupView(
-                new GroupKey("", vm.id()), "", 0, spec, OptionalInt.of(1), 1, false, List.of(), List.of(), null);
+                new GroupKey("", vm.id()),
+                "",
+                0,
+                spec,
+                OptionalInt.of(1),
+                1,
+                false,
+                List.of(),
+                List.of(),
+                null,
+                List.of());
         Snapshot snapshot =
                 Snapshot.of(nodes, List.of(), List.of(), List.of(), false).with(others, RespreadView.OFF);
         return new Placer(snapshot, config).explain(group, spec, peers, avoid, null);

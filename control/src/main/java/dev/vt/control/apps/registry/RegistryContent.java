@@ -2,6 +2,7 @@ package dev.vt.control.apps.registry;
 
 import dev.vt.control.apps.registry.StoredRepository.Manifest;
 import dev.vt.control.apps.registry.StoredRepository.State;
+import dev.vt.control.apps.release.PinnedImage;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.cluster.blob.StoredImages;
 import dev.vt.control.framework.resource.AggregateRow;
@@ -149,14 +150,18 @@ public final class RegistryContent {
                 RepositoryEvent.CODEC.encode(Repositories.key(repository.id()), Owner.org(repository.orgId()), event)));
     }
 
-    /** @throws ProblemException {@code image_not_found} if retention has freed the release's image */
-    public void requireImage(Release release) {
+    /** @throws ProblemException {@code image_not_found} if retention has freed an image of the release */
+    public void requireImages(Release release) {
+        release.images().all().forEach(image -> requireImage(release, image));
+    }
+
+    private void requireImage(Release release, PinnedImage image) {
         boolean freed = state.read(handle -> handle.createQuery("""
                         SELECT EXISTS (SELECT 1 FROM repositories r JOIN repository_manifests m ON m.repository_id = r.id
                           WHERE r.path = :path AND r.org_id = :org AND m.digest = :digest AND m.freed_at IS NOT NULL)""")
-                .bind("path", ImageReference.parse(release.imageRef()).path())
+                .bind("path", ImageReference.parse(image.imageRef()).path())
                 .bind("org", release.row().orgId())
-                .bind("digest", release.image().digest())
+                .bind("digest", image.imageDigest())
                 .mapTo(Boolean.class)
                 .one());
         if (freed) {
@@ -166,7 +171,7 @@ public final class RegistryContent {
                                     + " was freed from the built-in registry, which retains"
                                     + " only those of recent releases (registry.keep_releases)")
                     .withHint("deploy a newer release, or push the same image ("
-                            + release.image().digest() + ") again: vt image push ARCHIVE '" + release.imageRef()
+                            + image.imageDigest() + ") again: vt image push ARCHIVE '" + image.imageRef()
                             + "'"));
         }
     }

@@ -7,14 +7,15 @@ import dev.vt.kernel.Json;
 import dev.vt.manifest.Manifest;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A row of the {@code releases} view. */
 public record Release(
         AggregateRow row,
         int number,
-        String imageRef,
-        ReleaseImage image,
+        ReleaseImages images,
         String manifestSchemaVersion,
         String manifestHash,
         Manifest manifest) {
@@ -22,15 +23,25 @@ public record Release(
         return new Release(
                 AggregateRow.of(row),
                 row.getInt("number"),
-                row.getString("image_ref"),
-                new ReleaseImage(
+                images(row),
+                row.getString("manifest_schema_version"),
+                row.getString("manifest_hash"),
+                Manifest.ofNormalized(Json.parse(row.getString("manifest"))));
+    }
+
+    static ReleaseImages images(ResultSet row) throws SQLException {
+        Map<String, PinnedImage> processes = new HashMap<>();
+        Json.parse(row.getString("process_images"))
+                .properties()
+                .forEach(entry -> processes.put(entry.getKey(), Json.convert(entry.getValue(), PinnedImage.class)));
+        return new ReleaseImages(
+                new PinnedImage(
+                        row.getString("image_ref"),
                         row.getString("image_digest"),
                         List.of(Json.convert(
                                 Json.parse(row.getString("resolved_digests")), ReleaseImage.PlatformDigest[].class)),
                         Json.parse(row.getString("image_config"))),
-                row.getString("manifest_schema_version"),
-                row.getString("manifest_hash"),
-                Manifest.ofNormalized(Json.parse(row.getString("manifest"))));
+                processes);
     }
 
     public String id() {
@@ -54,9 +65,10 @@ public record Release(
 
     ObjectNode json() {
         ObjectNode out = row.json();
-        out.put("number", number).put("image_ref", imageRef).put("image_digest", image.digest());
-        out.set("resolved_digests", Json.toTree(image.platforms()));
-        out.set("image_config", image.config());
+        out.put("number", number).setAll((ObjectNode) Json.toTree(images.app()));
+        if (!images.processes().isEmpty()) {
+            out.set("process_images", Json.toTree(images.processes()));
+        }
         out.put("manifest_schema_version", manifestSchemaVersion).put("manifest_hash", manifestHash);
         out.set("manifest", manifest.normalized());
         return out;

@@ -3,6 +3,7 @@ package dev.vt.control.apps.release;
 import dev.vt.kernel.Digests;
 import dev.vt.manifest.Manifest;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -13,16 +14,21 @@ final class ReleaseContent {
     private ReleaseContent() {}
 
     /**
-     * Returns the image digest and the manifest hash. The hash does not cover which processes name TERM explicitly, so that is
-     * appended where it matters: when the image has another STOPSIGNAL.
+     * Returns the image digest and the manifest hash, followed by the digests of the processes' own images. The hash does not cover which
+     * processes name TERM explicitly, so that is appended where it matters: when the image has another STOPSIGNAL.
      */
-    static String key(ReleaseImage image, Manifest manifest) {
-        String key = image.digest() + "/" + manifest.hash();
-        List<String> overriding = manifest.processesWithExplicitTerm();
-        if (overriding.isEmpty()
-                || TERM_OR_NONE.contains(image.config().path("stop_signal").asText(""))) {
-            return key;
-        }
-        return key + "/" + Digests.sha256Hex(String.join(",", overriding).getBytes(StandardCharsets.UTF_8));
+    static String key(ReleaseImages images, Manifest manifest) {
+        List<String> overriding = manifest.processesWithExplicitTerm().stream()
+                .filter(process -> !TERM_OR_NONE.contains(
+                        images.of(process).imageConfig().path("stop_signal").asText("")))
+                .toList();
+        return images.app().imageDigest() + "/" + manifest.hash() + part(overriding)
+                + part(images.processDigests().values());
+    }
+
+    private static String part(Collection<String> values) {
+        return values.isEmpty()
+                ? ""
+                : "/" + Digests.sha256Hex(String.join(",", values).getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -2,6 +2,8 @@ package dev.vt.control.apps.release;
 
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
+import java.util.List;
+import java.util.Map;
 
 /** Decides the events or the refusal for a release command. Pure. */
 final class ReleaseDecider {
@@ -11,7 +13,7 @@ final class ReleaseDecider {
     /**
      * @param known the app's release with the same content, or {@link ReleaseState.Absent}
      * @param nextNumber the app's next release number
-     * @param configBytes the size of the image configuration
+     * @param configBytes the total size of the image configurations
      */
     record Facts(ReleaseState known, int nextNumber, int configBytes) {}
 
@@ -30,8 +32,11 @@ final class ReleaseDecider {
                     yield Decision.refuse(
                             ErrorCode.IMAGE_UNSUPPORTED, "the configuration of the image is larger than 64 KiB");
                 }
-                yield Decision.accept(ReleaseEvent.Created.of(
-                        facts.nextNumber(), create.imageRef(), create.image(), create.manifest()));
+                ReleaseEvent created = ReleaseEvent.Created.of(
+                        facts.nextNumber(), create.images().app(), create.manifest());
+                Map<String, PinnedImage> own = create.images().processes();
+                yield Decision.accept(
+                        own.isEmpty() ? List.of(created) : List.of(created, new ReleaseEvent.ProcessImagesPinned(own)));
             }
         };
     }

@@ -19,8 +19,10 @@ final class ReleaseDiff {
     }
 
     private static ObjectNode document(Release release) {
-        ObjectNode out = Json.object().put("image_digest", release.image().digest());
-        out.set("image_config", release.image().config());
+        ObjectNode out =
+                Json.object().put("image_digest", release.images().app().imageDigest());
+        out.set("image_config", release.images().app().imageConfig());
+        out.set("process_images", Json.toTree(release.images().processDigests()));
         out.set("manifest", release.manifest().normalized());
         return out;
     }

@@ -5,6 +5,7 @@ import dev.vt.control.framework.resource.EventCodec;
 import dev.vt.control.framework.resource.EventType;
 import dev.vt.manifest.Manifest;
 import java.util.List;
+import java.util.Map;
 
 /** The events of a release. */
 sealed interface ReleaseEvent {
@@ -26,16 +27,27 @@ sealed interface ReleaseEvent {
             resolvedDigests = List.copyOf(resolvedDigests);
         }
 
-        static Created of(int number, String imageRef, ReleaseImage image, Manifest manifest) {
+        static Created of(int number, PinnedImage image, Manifest manifest) {
             return new Created(
                     number,
-                    imageRef,
-                    image.digest(),
-                    image.platforms(),
-                    image.config(),
+                    image.imageRef(),
+                    image.imageDigest(),
+                    image.resolvedDigests(),
+                    image.imageConfig(),
                     manifest.schemaVersion(),
                     manifest.hash(),
                     manifest.normalized());
+        }
+    }
+
+    /**
+     * Follows {@link Created} in its batch. It is not a field of that event, so that it is refused while a server runs a version that would start
+     * every process from the image of the app.
+     */
+    @EventType(value = "release.process_images_pinned", handWrittenSchema = true)
+    record ProcessImagesPinned(Map<String, PinnedImage> images) implements ReleaseEvent {
+        public ProcessImagesPinned {
+            images = Map.copyOf(images);
         }
     }
 }

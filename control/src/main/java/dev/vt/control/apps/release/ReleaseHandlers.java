@@ -85,26 +85,28 @@ final class ReleaseHandlers {
         new Checks()
                 .that(!reference.isEmpty(), "/image_ref", "is required because the manifest has no image.ref")
                 .done();
-        ImageOnce image = new ImageOnce(call, reference);
+        ImagesOnce resolved = new ImagesOnce(call, reference, manifest);
         return mutations.run(
                 call,
                 draft -> attempt(
                         draft,
                         apps.require(call.org(), call.pathParameter("app_id")),
-                        new ReleaseCommand.Create(reference, image.get(), manifest)),
+                        new ReleaseCommand.Create(resolved.get(), manifest)),
                 reader(call));
     }
 
     private void attempt(Draft draft, App app, ReleaseCommand.Create command) {
-        String digest = command.image().digest();
+        String digest = command.images().app().imageDigest();
         String hash = command.manifest().hash();
-        Optional<Release> same = releases.findSame(app.id(), command.image(), command.manifest());
+        Optional<Release> same = releases.findSame(app.id(), command.images(), command.manifest());
         String id = same.map(Release::id).orElseGet(() -> draft.newId("rel"));
         ReleaseDecider.Facts facts = new ReleaseDecider.Facts(
                 same.<ReleaseState>map(r -> new ReleaseState.Released(r.number(), digest, hash))
                         .orElse(new ReleaseState.Absent()),
                 releases.nextNumber(app.id()),
-                Json.bytes(command.image().config()).length);
+                command.images().all().stream()
+                        .mapToInt(image -> Json.bytes(image.imageConfig()).length)
+                        .sum());
         AggregateKey key = Release.key(id);
         draft.id("app", app.id()).id("release", id).resource(id);
         boolean created = draft.decided(
@@ -115,7 +117,7 @@ final class ReleaseHandlers {
                     .require(new Precondition.Alive(app.key()), ErrorCode.NOT_FOUND, "the app is deleted")
                     .race(new Precondition.Claim(
                             "release_content:" + app.id(),
-                            ReleaseContent.key(command.image(), command.manifest()),
+                            ReleaseContent.key(command.images(), command.manifest()),
                             key))
                     .race(new Precondition.Claim(
                             "release_number:" + app.id(), Integer.toString(facts.nextNumber()), key))
@@ -128,22 +130,24 @@ final class ReleaseHandlers {
         return id -> releases.find(call.org(), id).map(Release::json);
     }
 
-    /** Resolves the image lazily and once, so that retries and idempotent replays do not query the registry. */
-    private final class ImageOnce {
+    /** Resolves the images lazily and once, so that retries and idempotent replays do not query the registry. */
+    private final class ImagesOnce {
         private final Call call;
         private final String reference;
-        private @Nullable ReleaseImage image;
+        private final Manifest manifest;
+        private @Nullable ReleaseImages resolved;
 
-        ImageOnce(Call call, String reference) {
+        ImagesOnce(Call call, String reference, Manifest manifest) {
             this.call = call;
             this.reference = reference;
+            this.manifest = manifest;
         }
 
-        ReleaseImage get() {
-            ReleaseImage known = image;
+        ReleaseImages get() {
+            ReleaseImages known = resolved;
             if (known == null) {
-                known = images.resolve(call.org(), reference);
-                image = known;
+                known = ReleaseImages.resolve(reference, manifest, each -> images.resolve(call.org(), each));
+                resolved = known;
             }
             return known;
         }

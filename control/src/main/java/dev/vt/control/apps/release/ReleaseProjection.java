@@ -17,6 +17,7 @@ final class ReleaseProjection implements Projection {
                     "image_digest text COLLATE \"C\" NOT NULL",
                     "resolved_digests text COLLATE \"C\" NOT NULL",
                     "image_config text COLLATE \"C\" NOT NULL",
+                    "process_images text COLLATE \"C\" NOT NULL",
                     "manifest_schema_version text COLLATE \"C\" NOT NULL",
                     "manifest_hash text COLLATE \"C\" NOT NULL",
                     "manifest text COLLATE \"C\" NOT NULL")
@@ -30,7 +31,7 @@ final class ReleaseProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 1;
+        return 2;
     }
 
     @Override
@@ -66,12 +67,21 @@ final class ReleaseProjection implements Projection {
                                 CanonicalJson.text(event.payload().path("resolved_digests")),
                                 "image_config",
                                 CanonicalJson.text(event.payload().path("image_config")),
+                                "process_images",
+                                "{}",
                                 "manifest_schema_version",
                                 created.manifestSchemaVersion(),
                                 "manifest_hash",
                                 created.manifestHash(),
                                 "manifest",
                                 CanonicalJson.text(event.payload().path("manifest"))));
+            case ReleaseEvent.ProcessImagesPinned _ ->
+                TABLE.update(
+                        tx,
+                        event,
+                        Map.of(
+                                "process_images",
+                                CanonicalJson.text(event.payload().path("images"))));
         }
     }
 }

@@ -13,6 +13,13 @@ import org.jdbi.v3.core.Handle;
 
 /** The facade for releases. Thread-safe. */
 public final class Releases {
+    /** One row for each image of each release. */
+    private static final String IMAGES = """
+            (SELECT id, org_id, app_id, number, image_ref, image_digest, resolved_digests::jsonb FROM releases
+             UNION ALL
+             SELECT id, org_id, app_id, number, p.value ->> 'image_ref', p.value ->> 'image_digest', p.value -> 'resolved_digests'
+             FROM releases, jsonb_each(process_images::jsonb) p) images""";
+
     private final StateReader state;
 
     public Releases(StateReader state) {
@@ -33,17 +40,17 @@ public final class Releases {
     }
 
     /** Finds the app's release with this content. There is at most one. */
-    public Optional<Release> findSame(String appId, ReleaseImage image, Manifest manifest) {
-        String content = ReleaseContent.key(image, manifest);
+    public Optional<Release> findSame(String appId, ReleaseImages images, Manifest manifest) {
+        String content = ReleaseContent.key(images, manifest);
         return state.read(handle -> handle.createQuery("""
                         SELECT * FROM releases
                         WHERE app_id = :app AND image_digest = :digest AND manifest_hash = :hash ORDER BY number""")
                 .bind("app", appId)
-                .bind("digest", image.digest())
+                .bind("digest", images.app().imageDigest())
                 .bind("hash", manifest.hash())
                 .map((row, context) -> Release.of(row))
                 .filter(release ->
-                        ReleaseContent.key(release.image(), release.manifest()).equals(content))
+                        ReleaseContent.key(release.images(), release.manifest()).equals(content))
                 .findFirst());
     }
 
@@ -66,7 +73,7 @@ public final class Releases {
     }
 
     /**
-     * The image of a release.
+     * An image of a release.
      *
      * @param digests the digest that the reference resolved to, and those of its platforms
      * @param recent whether the release is among the newest of an existing app
@@ -77,9 +84,9 @@ public final class Releases {
     public static List<ImageUse> images(Handle handle, int recentPerApp) {
         return handle.createQuery("""
                         SELECT id, org_id, image_ref,
-                          image_digest || ARRAY(SELECT d.value ->> 'digest' FROM jsonb_array_elements(resolved_digests::jsonb) d) AS digests,
-                          app_id <> ALL(:deleted) AND row_number() OVER (PARTITION BY app_id ORDER BY number DESC) <= :count AS recent
-                        FROM releases""")
+                          image_digest || ARRAY(SELECT d.value ->> 'digest' FROM jsonb_array_elements(resolved_digests) d) AS digests,
+                          app_id <> ALL(:deleted) AND dense_rank() OVER (PARTITION BY app_id ORDER BY number DESC) <= :count AS recent
+                        FROM\s""" + IMAGES)
                 .bindArray("deleted", String.class, Apps.deletedIds(handle))
                 .bind("count", recentPerApp)
                 .map((row, context) -> new ImageUse(
@@ -95,11 +102,10 @@ public final class Releases {
     public static Set<String> imageDigests(Handle handle) {
         // Read first, so that a concurrent change can only make the result too large.
         Set<String> deletedApps = Apps.deletedIds(handle);
-        return handle.createQuery("""
-                        WITH live AS (SELECT image_digest, resolved_digests FROM releases WHERE app_id <> ALL(:deleted))
+        return handle.createQuery("WITH live AS (SELECT * FROM " + IMAGES + " WHERE app_id <> ALL(:deleted)) " + """
                         SELECT image_digest FROM live
                         UNION
-                        SELECT d.value ->> 'digest' FROM live, jsonb_array_elements(resolved_digests::jsonb) d""")
+                        SELECT d.value ->> 'digest' FROM live, jsonb_array_elements(resolved_digests) d""")
                 .bindArray("deleted", String.class, deletedApps)
                 .mapTo(String.class)
                 .set();

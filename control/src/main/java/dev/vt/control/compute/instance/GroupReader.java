@@ -164,7 +164,8 @@ public final class GroupReader {
                 row.envDeleted,
                 members,
                 counted,
-                row.blocked);
+                row.blocked,
+                found.map(process -> process.process().dependsOn()).orElse(List.of()));
     }
 
     private GroupSpec spec(GroupRow row, EffectiveProcess.Found found, Policy policy) {

@@ -295,7 +295,7 @@ final class GroupRows {
                 ? null
                 : EffectiveProcess.read(tx, releaseId, inputs.get().envName(), processType)
                         .map(found -> GroupSpecHash.compute(
-                                releaseId,
+                                found.version(releaseId),
                                 found.process().settings().groupDocument(),
                                 attachments(event, tx, processType),
                                 inputs.get().secretsVersionId(),

@@ -91,7 +91,8 @@ public final class TaskInstances {
                     false,
                     List.of(),
                     List.of(),
-                    null);
+                    null,
+                    List.of());
             Placer placer = new Placer(snapshots.env(handle, envId).snapshot(), settings.get());
             return new Offer(placer.place(group, spec, List.of(), Set.of()), secrets);
         });

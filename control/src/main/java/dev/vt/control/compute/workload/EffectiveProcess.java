@@ -1,5 +1,6 @@
 package dev.vt.control.compute.workload;
 
+import dev.vt.control.apps.release.PinnedImage;
 import dev.vt.control.apps.release.ReleaseImage.PlatformDigest;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.manifest.EffectiveManifest;
@@ -54,6 +55,11 @@ public final class EffectiveProcess {
             this(process, imageRef, imageDigest, platforms, manifestHash, ProcessPorts.NONE);
         }
 
+        /** Returns what identifies the code of the process. With an image of its own, it outlives a release. */
+        public String version(String releaseId) {
+            return process.image() == null ? releaseId : imageDigest;
+        }
+
         Optional<PlatformDigest> platform(String arch) {
             return platforms.stream()
                     .filter(platform ->
@@ -79,13 +85,14 @@ public final class EffectiveProcess {
     public static Optional<Found> read(Handle handle, String releaseId, String envName, String processType) {
         return Releases.find(handle, releaseId).flatMap(release -> {
             EffectiveManifest effective = release.manifest().effective(envName);
+            PinnedImage image = release.images().of(processType);
             return effective
                     .process(processType)
                     .map(process -> new Found(
                             process,
-                            release.imageRef(),
-                            release.image().digest(),
-                            release.image().platforms(),
+                            image.imageRef(),
+                            image.imageDigest(),
+                            image.resolvedDigests(),
                             release.manifestHash(),
                             ProcessPorts.of(release.manifest(), effective, process)));
         });

@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param awaited whether readiness waits for the ports when there is no health check. It does not for releases stored
  *     before that rule existed: they may declare a port and never listen, and their replacement instances must still
  *     become ready.
+ * @param hostname the hostname of the first route to the port of an HTTP check; null if there is none
  */
-record ProcessPorts(@Nullable Integer main, boolean awaited) {
-    static final ProcessPorts NONE = new ProcessPorts(null, false);
+record ProcessPorts(
+        @Nullable Integer main, boolean awaited, @Nullable String hostname) {
+    static final ProcessPorts NONE = new ProcessPorts(null, false, null);
 
     /** The main port is the first declared among the routed ports, else the health check's, else the first declared. */
     static ProcessPorts of(Manifest manifest, EffectiveManifest effective, ProcessSpec process) {
@@ -36,6 +38,18 @@ record ProcessPorts(@Nullable Integer main, boolean awaited) {
                 .findFirst()
                 .or(() -> Optional.ofNullable(process.health()).map(ProcessSpec.Health::port))
                 .or(() -> declared.stream().findFirst());
-        return new ProcessPorts(main.orElse(null), first.isPresent());
+        return new ProcessPorts(main.orElse(null), first.isPresent(), checkedHostname(effective, process));
+    }
+
+    private static @Nullable String checkedHostname(EffectiveManifest effective, ProcessSpec process) {
+        ProcessSpec.Health health = process.health();
+        if (health == null || !health.type().equals("http") || effective.routes() == null) {
+            return null;
+        }
+        return effective.routes().stream()
+                .filter(route -> route.process().equals(process.name()) && route.port() == health.port())
+                .flatMap(route -> Stream.ofNullable(route.hostname()))
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -18,6 +18,8 @@ public final class TaskWorkloads {
         boolean own = argv.isEmpty();
         ProcessSpec task = new ProcessSpec(
                 process.name(),
+                process.image(),
+                List.of(),
                 own ? process.command() : null,
                 own ? process.args() : argv,
                 process.schedule(),
@@ -32,9 +34,11 @@ public final class TaskWorkloads {
                 List.of(),
                 null,
                 List.of(),
+                process.files(),
                 process.secretsRequired(),
                 process.secretsEnv(),
                 process.secretsFiles(),
+                process.secretsOnly(),
                 process.stop(),
                 process.stopSignalFromImage(),
                 process.placement(),

@@ -63,9 +63,7 @@ public final class WorkloadSpecs {
     private static WorkloadSpec withHash(Allocated instance, EffectiveProcess.Found found, String specHash) {
         ProcessSpec process = found.process();
         return new WorkloadSpec(
-                process.args() != null || process.secretsEnv() || process.secretsFiles()
-                        ? WorkloadSpec.V2
-                        : WorkloadSpec.V1,
+                version(process),
                 instance.orgId(),
                 instance.appId(),
                 instance.envId(),
@@ -85,7 +83,10 @@ public final class WorkloadSpecs {
                         process.prestart().stream()
                                 .map(each -> new WorkloadSpec.Prestart(each.argv(), each.timeoutSeconds()))
                                 .toList(),
-                        process.args()),
+                        process.args(),
+                        process.files().stream()
+                                .map(file -> new WorkloadSpec.File(file.path(), file.content(), file.executable()))
+                                .toList()),
                 resources(process.resources()),
                 new WorkloadSpec.Network(
                         instance.overlayIpv6(),
@@ -103,7 +104,8 @@ public final class WorkloadSpecs {
                                 process.secretsRequired(),
                                 instance.secretsVersionId(),
                                 process.secretsEnv(),
-                                process.secretsFiles()),
+                                process.secretsFiles(),
+                                process.secretsOnly()),
                 instance.mounts(),
                 new WorkloadSpec.Lifecycle(
                         process.stop().signal(),
@@ -119,6 +121,17 @@ public final class WorkloadSpecs {
                 startup(found));
     }
 
+    private static String version(ProcessSpec process) {
+        boolean headers =
+                process.health() != null && !process.health().headers().isEmpty();
+        if (headers || !process.files().isEmpty() || process.secretsOnly() != null) {
+            return WorkloadSpec.V3;
+        }
+        return process.args() != null || process.secretsEnv() || process.secretsFiles()
+                ? WorkloadSpec.V2
+                : WorkloadSpec.V1;
+    }
+
     private static WorkloadSpec.@Nullable Startup startup(EffectiveProcess.Found found) {
         ProcessSpec process = found.process();
         if (process.ports().isEmpty() && process.health() == null) {
@@ -127,7 +140,8 @@ public final class WorkloadSpecs {
         return new WorkloadSpec.Startup(
                 process.deploy().startupTimeoutSeconds(),
                 found.ports().main(),
-                found.ports().awaited());
+                found.ports().awaited(),
+                found.ports().hostname());
     }
 
     private static WorkloadSpec.Image image(Allocated instance, EffectiveProcess.Found found) {
@@ -165,6 +179,7 @@ public final class WorkloadSpecs {
                         health.timeoutSeconds(),
                         health.gracePeriodSeconds(),
                         health.successThreshold(),
-                        health.failureThreshold());
+                        health.failureThreshold(),
+                        health.headers());
     }
 }

@@ -92,6 +92,7 @@ public final class LaunchFeature implements Feature {
         ReleaseImage image = images.resolve(call.org(), Objects.requireNonNull(reference));
         ObjectNode out = Json.object().put("image_digest", image.digest());
         image.config().path("exposed_ports").forEach(out.putArray("exposed_ports")::add);
+        image.volumes().forEach(out.putArray("volumes")::add);
         return Reply.ok(out);
     }
 }

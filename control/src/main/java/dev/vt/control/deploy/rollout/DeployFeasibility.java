@@ -1,5 +1,6 @@
 package dev.vt.control.deploy.rollout;
 
+import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.compute.placement.SnapshotReader;
 import dev.vt.control.compute.policy.Policies;
 import dev.vt.control.compute.policy.SchedulerSettings;
@@ -34,10 +35,9 @@ public final class DeployFeasibility {
      * Checks that some node could run each process.
      *
      * @param processes the processes that will have instances
-     * @param architectures the architectures of the image
      * @throws ProblemException {@code node_not_eligible}, with the cause
      */
-    public void require(List<ProcessSpec> processes, List<String> architectures) {
+    public void require(List<ProcessSpec> processes, ReleaseImages images) {
         List<NodeView> nodes = state.read(
                 handle -> snapshots.nodes(handle, LogHead.read(handle).logTime()));
         Policies policies = state.read(Policies::read);
@@ -52,7 +52,7 @@ public final class DeployFeasibility {
                                 + ".placement.policy in vt.toml, or ask an operator to create the policy")
                         .withDetails(Map.of("process_type", process.name(), "reason_code", Reasons.POLICY_MISSING)));
             }
-            Feasibility.check(demand(process, architectures), nodes, settings.get())
+            Feasibility.check(demand(process, images.of(process.name()).image().architectures()), nodes, settings.get())
                     .ifPresent(obstacle -> {
                         throw new ProblemException(Problem.of(ErrorCode.NODE_NOT_ELIGIBLE, obstacle.cause())
                                 .withHint(obstacle.fix())

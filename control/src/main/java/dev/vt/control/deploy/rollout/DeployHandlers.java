@@ -7,7 +7,7 @@ import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.release.ImageLookup;
 import dev.vt.control.apps.release.ManifestProblems;
 import dev.vt.control.apps.release.Release;
-import dev.vt.control.apps.release.ReleaseImage;
+import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
@@ -139,11 +139,11 @@ final class DeployHandlers {
         new Checks()
                 .that(!reference.isEmpty(), "/image_ref", "is required because the manifest has no image.ref")
                 .done();
-        ReleaseImage image = images.resolve(call.org(), reference);
+        ReleaseImages resolved = ReleaseImages.resolve(reference, manifest, each -> images.resolve(call.org(), each));
         String appId = Objects.requireNonNull(env.row().appId());
-        Optional<Release> known = releases.findSame(appId, image, manifest);
+        Optional<Release> known = releases.findSame(appId, resolved, manifest);
         DeployPlan plan = known.map(release -> writer.plan(env, release, only))
-                .orElseGet(() -> writer.plan(env, null, "v" + releases.nextNumber(appId), image, manifest, only));
+                .orElseGet(() -> writer.plan(env, null, "v" + releases.nextNumber(appId), resolved, manifest, only));
         return Reply.ok(json(env, known.map(Release::id).orElse(null), plan, head));
     }
 
@@ -158,6 +158,7 @@ final class DeployHandlers {
         plan.sets().forEach(processes::add);
         ArrayNode changes = out.putArray("changes");
         plan.changes().forEach(change -> changes.add(Json.toTree(change)));
+        plan.warnings().forEach(out.putArray("warnings")::add);
         return out;
     }
 

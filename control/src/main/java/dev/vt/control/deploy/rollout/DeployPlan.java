@@ -23,6 +23,7 @@ import java.util.TreeMap;
  * @param needsSecrets the process types with {@code secrets.required}
  * @param weakenings changes that remove nothing but need an admin in a protected environment, such as {@code switching
  *     backups of data off}
+ * @param warnings what the user should know before the deploy; not part of the hash
  */
 record DeployPlan(
         String hash,
@@ -36,7 +37,8 @@ record DeployPlan(
         String strategy,
         SortedMap<String, String> previous,
         List<String> needsSecrets,
-        List<String> weakenings) {
+        List<String> weakenings,
+        List<String> warnings) {
     DeployPlan {
         changes = List.copyOf(changes);
         sets = List.copyOf(sets);
@@ -47,6 +49,7 @@ record DeployPlan(
         previous = new TreeMap<>(previous);
         needsSecrets = List.copyOf(needsSecrets);
         weakenings = List.copyOf(weakenings);
+        warnings = List.copyOf(warnings);
     }
 
     boolean destructive() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.desired.DesiredProcess;
 import dev.vt.control.apps.desired.DesiredRelease;
 import dev.vt.control.apps.release.Release;
+import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.network.route.Route;
 import dev.vt.control.network.route.RouteAction;
@@ -43,7 +44,11 @@ final class DeployPlanner {
      * @param releaseId null if the content is not a release yet
      * @param label {@code v12}, or {@code new}
      */
-    record Target(@Nullable String releaseId, String label, String imageDigest, EffectiveManifest manifest) {}
+    record Target(@Nullable String releaseId, String label, ReleaseImages images, EffectiveManifest manifest) {
+        String imageDigest() {
+            return images.app().imageDigest();
+        }
+    }
 
     /**
      * The current state of the environment.
@@ -117,7 +122,13 @@ final class DeployPlanner {
                 strategy(sets),
                 previous(sets, removes),
                 sets.stream().filter(name -> spec(name).secretsRequired()).toList(),
-                weakenings(sets, volumes.actions()));
+                weakenings(sets, volumes.actions()),
+                sets.stream()
+                        .flatMap(name ->
+                                ImageVolumes.warnings(
+                                        spec(name), target.images().of(name).image(), present.volumes())
+                                        .stream())
+                        .toList());
     }
 
     private List<String> weakenings(NavigableSet<String> sets, List<VolumeAction> volumes) {
@@ -167,7 +178,7 @@ final class DeployPlanner {
                 .distinct()
                 .collect(Collectors.joining(", "));
         String images = now.values().stream()
-                .map(release -> brief(release.image().digest()))
+                .map(release -> brief(release.images().app().imageDigest()))
                 .distinct()
                 .collect(Collectors.joining(", "));
         String image = brief(target.imageDigest());
@@ -208,12 +219,21 @@ final class DeployPlanner {
             return;
         }
         List<String> differences = new ArrayList<>();
-        if (!running.release().image().digest().equals(target.imageDigest())) {
+        boolean sameImage = running.release()
+                .images()
+                .of(name)
+                .imageDigest()
+                .equals(target.images().of(name).imageDigest());
+        if (!sameImage) {
             differences.add("image");
         }
         String spelled = ProcessDiff.of(running.spec(), spec);
         if (!spelled.isEmpty()) {
             differences.add(spelled);
+        }
+        if (sameImage && keepsRunning(running.spec(), spec)) {
+            add(spelled.isEmpty() ? "same" : "update", "process", null, name, spelled);
+            return;
         }
         String what = differences.isEmpty() ? "release only" : String.join(", ", differences);
         add(
@@ -222,6 +242,14 @@ final class DeployPlanner {
                 null,
                 name,
                 what + "; " + Objects.requireNonNullElse(scheduled, "replaces " + wanted + " (" + how(spec) + ")"));
+    }
+
+    /** Whether the instances of a process outlive the release, given that the digest of their image stays the same. */
+    private static boolean keepsRunning(ProcessSpec from, ProcessSpec to) {
+        return to.image() != null
+                && from.mounts().equals(to.mounts())
+                && Digests.ofJson(from.settings().groupDocument())
+                        .equals(Digests.ofJson(to.settings().groupDocument()));
     }
 
     private static String how(ProcessSpec spec) {
@@ -327,6 +355,9 @@ final class DeployPlanner {
                 .put("env_id", present.envId())
                 .put("image_digest", target.imageDigest())
                 .put("effective_hash", target.manifest().hash());
+        if (!target.images().processes().isEmpty()) {
+            hashed.set("process_images", Json.toTree(target.images().processDigests()));
+        }
         ArrayNode names = hashed.putArray("process_types");
         sets.forEach(names::add);
         ArrayNode lines = hashed.putArray("changes");

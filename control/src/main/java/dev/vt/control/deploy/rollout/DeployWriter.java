@@ -5,7 +5,7 @@ import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.registry.RegistryContent;
 import dev.vt.control.apps.release.Release;
-import dev.vt.control.apps.release.ReleaseImage;
+import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.apps.secret.SecretVersion;
 import dev.vt.control.apps.secret.Secrets;
@@ -82,8 +82,8 @@ final class DeployWriter {
     }
 
     private DeployPlan plan(Env env, Release release, Set<String> only, boolean rollback) {
-        registry.requireImage(release);
-        return plan(env, release.id(), "v" + release.number(), release.image(), release.manifest(), only, rollback);
+        registry.requireImages(release);
+        return plan(env, release.id(), "v" + release.number(), release.images(), release.manifest(), only, rollback);
     }
 
     /** @throws ProblemException if the manifest requests something that the cluster or the tenant cannot have */
@@ -91,17 +91,17 @@ final class DeployWriter {
             Env env,
             @Nullable String releaseId,
             String label,
-            ReleaseImage image,
+            ReleaseImages images,
             Manifest manifest,
             Set<String> only) {
-        return plan(env, releaseId, label, image, manifest, only, false);
+        return plan(env, releaseId, label, images, manifest, only, false);
     }
 
     private DeployPlan plan(
             Env env,
             @Nullable String releaseId,
             String label,
-            ReleaseImage image,
+            ReleaseImages images,
             Manifest manifest,
             Set<String> only,
             boolean rollback) {
@@ -109,7 +109,7 @@ final class DeployWriter {
         checkProcesses(effective, only);
         checkSupported(effective);
         DeployPlan plan = DeployPlanner.plan(
-                new DeployPlanner.Target(releaseId, label, image.digest(), effective),
+                new DeployPlanner.Target(releaseId, label, images, effective),
                 new DeployPlanner.Present(
                         env.id(),
                         desired.of(env.id()),
@@ -125,7 +125,7 @@ final class DeployWriter {
                         .filter(name -> replicas.getOrDefault(name, 0) > 0)
                         .flatMap(name -> effective.process(name).stream())
                         .toList(),
-                architectures(image));
+                images);
         return plan;
     }
 
@@ -249,16 +249,9 @@ final class DeployWriter {
                 draft,
                 env,
                 plan.volumes(),
-                new Volumes.Deployed(effective, architectures(release.image()), replicas(env, effective, plan), id));
+                new Volumes.Deployed(effective, release.images(), replicas(env, effective, plan), id));
         routes.apply(draft, env, plan.routes(), id);
         supersede(draft, env, plan, id);
-    }
-
-    private static List<String> architectures(ReleaseImage image) {
-        return image.platforms().stream()
-                .filter(platform -> platform.os().equals("linux"))
-                .map(ReleaseImage.PlatformDigest::arch)
-                .toList();
     }
 
     private Map<String, Integer> replicas(Env env, EffectiveManifest effective, DeployPlan plan) {

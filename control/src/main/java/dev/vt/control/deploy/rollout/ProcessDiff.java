@@ -66,6 +66,7 @@ final class ProcessDiff {
     private static String label(String path) {
         String key = path.contains(".") ? path.substring(0, path.indexOf('.')) : path;
         return switch (key) {
+            case "image" -> "image reference";
             case "resources" -> path.matches("resources\\.(memory|cpu|disk)") ? key : path;
             case "secrets" -> path.equals("secrets.required") ? key : path;
             case "schedule_timeout_seconds" -> "schedule timeout";

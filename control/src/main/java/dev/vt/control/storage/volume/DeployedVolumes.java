@@ -93,7 +93,7 @@ final class DeployedVolumes {
         return new Wanted(
                 size,
                 home,
-                deployed.architectures(),
+                deployed.images().of(process.name()).image().architectures(),
                 process.resources().memoryBytes(),
                 process.placement().require().stream().map(LabelTerm::parse).toList());
     }

@@ -4,7 +4,6 @@ import dev.vt.control.apps.desired.DesiredProcess;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
@@ -208,19 +207,12 @@ final class VolumeHandlers {
                 .map(process -> new Wanted(
                         size,
                         nodeId,
-                        architectures(process.release()),
+                        process.release().images().of(processType).image().architectures(),
                         process.spec().resources().memoryBytes(),
                         process.spec().placement().require().stream()
                                 .map(LabelTerm::parse)
                                 .toList()))
                 .orElse(new Wanted(size, nodeId, List.of(), 0, List.of()));
-    }
-
-    private static List<String> architectures(Release release) {
-        return release.image().platforms().stream()
-                .filter(platform -> platform.os().equals("linux"))
-                .map(platform -> platform.arch())
-                .toList();
     }
 
     /** Returns the facts about a process that attaching a volume depends on. */

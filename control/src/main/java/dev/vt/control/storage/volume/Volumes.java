@@ -3,6 +3,7 @@ package dev.vt.control.storage.volume;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.fleet.node.Node;
@@ -410,13 +411,11 @@ public final class Volumes {
     /**
      * The parameters of a deploy that affect volumes.
      *
-     * @param architectures the architectures of its image; empty for any
      * @param replicas the desired replicas, by process type
      */
     public record Deployed(
-            EffectiveManifest manifest, List<String> architectures, Map<String, Integer> replicas, String deployId) {
+            EffectiveManifest manifest, ReleaseImages images, Map<String, Integer> replicas, String deployId) {
         public Deployed {
-            architectures = List.copyOf(architectures);
             replicas = Map.copyOf(replicas);
         }
     }

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.manifest.Manifest;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ReleaseDeciderTest {
     private static final ReleaseEvent.Created EVENT = ReleaseEventCodecTest.created();
     private static final ReleaseCommand.Create COMMAND = new ReleaseCommand.Create(
-            EVENT.imageRef(),
-            new ReleaseImage(EVENT.imageDigest(), EVENT.resolvedDigests(), EVENT.imageConfig()),
+            new ReleaseImages(
+                    new PinnedImage(
+                            EVENT.imageRef(), EVENT.imageDigest(), EVENT.resolvedDigests(), EVENT.imageConfig()),
+                    Map.of()),
             Manifest.ofNormalized(EVENT.manifest()));
     private static final ReleaseState ABSENT = new ReleaseState.Absent();
 

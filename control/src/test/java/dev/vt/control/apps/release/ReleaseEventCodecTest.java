@@ -31,8 +31,8 @@ class ReleaseEventCodecTest {
                 List.of("8443/tcp"));
         return ReleaseEvent.Created.of(
                 12,
-                "ghcr.io/acme/shop:1.4",
-                new ReleaseImage(
+                new PinnedImage(
+                        "ghcr.io/acme/shop:1.4",
                         DIGEST,
                         List.of(new ReleaseImage.PlatformDigest("linux", "amd64", DIGEST)),
                         Json.toTree(config)),

@@ -14,6 +14,7 @@ import dev.vt.manifest.Manifests;
 import dev.vt.manifest.ProcessSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WorkloadSpecsTest {
@@ -64,13 +65,37 @@ class WorkloadSpecsTest {
     }
 
     @Test
+    void filesHeadersAndSelectedSecretsNeedAnAgentThatKnowsThem() {
+        WorkloadSpec files = spec(manifest("files = [{ path = '/etc/a', content = 'b' }]"));
+        WorkloadSpec headers =
+                spec(manifest("health = { port = 8080, type = 'http', path = '/', headers = { Host = 'a' } }"));
+        WorkloadSpec secrets = spec(manifest("secrets.only = ['A', 'B=C']"));
+
+        assertThat(List.of(files, headers, secrets))
+                .extracting(WorkloadSpec::specVersion)
+                .containsOnly(WorkloadSpec.V3);
+        assertThat(files.process().files()).containsExactly(new WorkloadSpec.File("/etc/a", "b", false));
+        assertThat(headers.health()).extracting(WorkloadSpec.Health::headers).isEqualTo(Map.of("Host", "a"));
+        assertThat(secrets.secrets()).extracting(WorkloadSpec.Secrets::only).isEqualTo(Map.of("A", "A", "B", "C"));
+    }
+
+    @Test
+    void anHttpCheckGetsTheHostnameOfTheRouteToItsPort() {
+        String route = "[[routes]]\nkind = 'http'\nhostname = 'shop.example.com'\nprocess = 'web'\nport = 8080\n";
+
+        assertThat(spec(manifest("health = { port = 8080, type = 'http', path = '/' }\n" + route))
+                        .startup())
+                .isEqualTo(new Startup(120, 8080, false, "shop.example.com"));
+    }
+
+    @Test
     void argumentsAndSecretDeliveryNeedAnAgentThatKnowsThem() {
         for (String line : List.of("args = ['a']", "secrets.env = true", "secrets.files = true")) {
             assertThat(spec(manifest(line)).specVersion()).as(line).isEqualTo(WorkloadSpec.V2);
         }
         WorkloadSpec spec = spec(manifest("args = ['a']\nsecrets.env = true\nstop.signal = 'TERM'"));
         assertThat(spec.process().args()).containsExactly("a");
-        assertThat(spec.secrets()).isEqualTo(new WorkloadSpec.Secrets(false, "secver_1", true, false));
+        assertThat(spec.secrets()).isEqualTo(new WorkloadSpec.Secrets(false, "secver_1", true, false, null));
         assertThat(spec.lifecycle().stopSignalExplicit()).isTrue();
         assertThat(Json.convert(Json.toTree(spec), WorkloadSpec.class)).isEqualTo(spec);
     }

@@ -33,6 +33,7 @@ class DeployDeciderTest {
                 "rolling",
                 new TreeMap<>(),
                 needsSecrets,
+                List.of(),
                 List.of());
     }
 
