@@ -25,7 +25,7 @@ db_image=registry.example.test:5000/library/postgres:15
 web_image=$registry/dev/web:1
 roots=$home/services/pebble-root.pem
 
-all_steps() { printf '%s\n' up images database web https browser rollout tasks failures; }
+all_steps() { printf '%s\n' up images database web https browser rollout tasks failures compose; }
 
 # show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see.
 show() {
@@ -41,7 +41,7 @@ deploy_web() {
 }
 
 step_up() {
-  samples/images/build.sh stock_db stock_web >"$home/images.log" 2>&1 &
+  samples/images/build.sh stock_db stock_web nginx >"$home/images.log" 2>&1 &
   local images=$!
   hosts_up
   start_dns
@@ -174,6 +174,53 @@ step_failures() {
   expect_text "$work/all" 'listens_on_loopback.*0\.0\.0\.0'
   expect_exit 0 fetch "https://$domain/"
   expect_text "$work/out" '"version": "2"'
+}
+
+stack() { VT_APP=stack show "$@"; }
+deploy_stack() { stack "$1" deploy --manifest "$home/stack/vt.toml" --yes --wait --wait-timeout 10m; }
+db_instance() { operator instances list --app stack --json | jq -r '.items[] | select(.process_type == "db" and .status == "ready") | .id'; }
+
+step_compose() {
+  local host=stack.example.test db
+  mkdir "$home/stack"
+  cp samples/stock/{compose.yaml,nginx.conf} "$home/stack"
+  skopeo copy --quiet oci:guest/build/samples/images:nginx "docker-archive:$home/nginx.tar:nginx:1"
+  show 0 image push "$home/nginx.tar"
+  printf '%s\n' "WEB_IMAGE=$web_image" "DB_IMAGE=$db_image" "PROXY_IMAGE=$registry/dev/nginx:1" \
+    DB_PASSWORD=c0mp0se-p4ssw0rd 'GREETING=from .env' >"$home/stack/.env"
+  dns_record aaaa $host fd99::2
+  dns_record a $host 192.0.2.3
+  show 0 launch --dir "$home/stack" --hostname $host
+  ! grep p4ssw0rd "$home/stack/vt.toml" "$work/all" || fail "the password was written or printed"
+  deploy_stack 0
+  expect_within 120 prints '"greeting": "from .env".*"visits": 1' fetch "https://$host/visit"
+  expect_exit 0 fetch --include "https://$host/"
+  expect_text "$work/out" '^x-proxy: nginx'
+  expect_equal "$(operator logs --app stack --process migrate | grep -c 'migrated; 0 visits')" 1 "the runs of the migration"
+  # shellcheck disable=SC2016 # the instance's shell expands it
+  stack 0 exec --process db -- sh -c 'echo "${POSTGRES_PASSWORD:+own} ${DATABASE_URL:-none}"'
+  expect_text "$work/out" '^own none$'
+
+  say "   a new release runs the migration again, and leaves the database running"
+  db=$(db_instance)
+  sed -i 's/from .env/second/' "$home/stack/vt.toml"
+  deploy_stack 0
+  expect_exit 0 fetch "https://$host/visit"
+  expect_text "$work/out" '"greeting": "second".*"visits": 2'
+  expect_equal "$(db_instance)" "$db" "the instance of the database"
+  stack 0 status
+
+  say "   the data in the image's VOLUME survives a restart"
+  stack 0 restart --process db --yes --wait --wait-timeout 10m
+  [ "$(db_instance)" != "$db" ] || fail "the database was not restarted"
+  expect_within 60 prints '"visits": 3' fetch "https://$host/visit"
+
+  say "   a failed migration leaves the previous version serving"
+  sed -i -e 's/second/third/' -e 's/"app.py", "migrate"/"app.py", "mistake"/' "$home/stack/vt.toml"
+  deploy_stack 9
+  expect_text "$work/all" 'process migrate did not start'
+  expect_exit 0 fetch "https://$host/"
+  expect_text "$work/out" '"greeting": "second"'
 }
 
 run_steps stock "$@"

@@ -45,3 +45,6 @@ leftovers() {
   fi
   return $bad
 }
+
+# expect_equal ACTUAL EXPECTED WHAT
+expect_equal() { [ "$1" = "$2" ] || fail "$3: expected '$2', got '$1'"; }

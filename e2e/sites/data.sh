@@ -23,7 +23,6 @@ data_state() {
   data_sql "$1" 'SHOW DATABASES; SHOW FULL TABLES; CHECKSUM TABLE old7_posts, old7_notes; SELECT trigger_name FROM information_schema.triggers'
 }
 
-expect_equal() { [ "$1" = "$2" ] || fail "$3: expected '$2', got '$1'"; }
 
 step_backup_and_restore() {
   local shop staging backup url

@@ -6,9 +6,9 @@ import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.image.ImageBuild;
-import dev.vt.cli.json.Doc;
 import dev.vt.cli.launch.Starters.Starter;
 import dev.vt.cli.launch.convert.Conversion;
+import dev.vt.cli.launch.convert.ImageFacts;
 import dev.vt.cli.launch.convert.SourceFile;
 import dev.vt.cli.output.Receipt;
 import dev.vt.manifest.Finding;
@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ final class LaunchCommand extends VtCommand {
     @Option(
             names = "--service",
             paramLabel = "NAME",
-            description = "Compose service to convert (default: the first that is built or serves HTTP)")
+            description = "Convert only this Compose service and those with its image (default: all)")
     private @Nullable String service;
 
     @Option(names = "--name", paramLabel = "APP", description = "Name of the app (default: the name of the directory)")
@@ -121,17 +122,21 @@ final class LaunchCommand extends VtCommand {
         LaunchDefaults defaults = new LaunchDefaults(session);
         boolean web = template.name().equals("web");
         String host = host(defaults, target, web);
+        ImageFacts facts = defaults.image(target.app(), directory, image);
         Starters.Values values = new Starters.Values(
                 target.app().str("name"),
                 target.project().str("name"),
                 image,
-                port(template, defaults, target.app(), directory),
+                Objects.requireNonNullElse(port, template.port(facts.ports())),
                 host);
         return new LaunchReport(
                 target,
-                write(directory, template.manifest(values)),
+                write(
+                        directory,
+                        template.manifest(values) + Conversion.volumeTables(template.process(), facts.volumes())),
                 web ? host : null,
-                null,
+                List.of(),
+                List.of(),
                 List.of(),
                 defaults.warnings(),
                 next(target, gateOpen ? List.of() : List.of("confirm --none")));
@@ -143,37 +148,51 @@ final class LaunchCommand extends VtCommand {
                     + source.getFileName());
         }
         String file = session.shell().workingDirectory().relativize(source).toString();
-        Conversion conversion = SourceFile.convert(source, file, service, port);
-        String ref = image != null ? image : conversion.image().orElse(null);
+        // The server reads images only for an existing app, so the first conversion checks the file without them.
+        Conversion draft = SourceFile.convert(
+                source, file, new SourceFile.Options(directory, service, port, _ -> ImageFacts.NONE));
+        String ref = image != null ? image : draft.image().orElse(null);
+        requireValid(file, draft.manifest("app", "project", ref, "app.example.com"));
+        LaunchTarget target = LaunchTarget.create(
+                session, name, draft.appName().orElseGet(() -> LaunchDefaults.appName(session, directory, ref)));
+        LaunchDefaults defaults = new LaunchDefaults(session);
+        ImageFacts.Source images = each -> defaults.image(
+                target.app(), directory, Objects.equals(each, draft.image().orElse(null)) ? ref : each);
+        Conversion conversion =
+                SourceFile.convert(source, file, new SourceFile.Options(directory, service, port, images));
         if (hostname != null && !conversion.servesHttp()) {
             throw usage("--hostname requires an HTTP port, and " + file + " has none; for a Compose file, add --port");
         }
-        requireValid(file, conversion.manifest("app", "project", ref, "app.example.com"));
-        LaunchTarget target = LaunchTarget.create(
-                session, name, conversion.appName().orElseGet(() -> LaunchDefaults.appName(session, directory, ref)));
-        // If the app needs secrets, its first deploy is refused until they are set.
+        Map<String, byte[]> found = conversion.secretValues();
+        boolean stored = !found.isEmpty() && target.storeFirstSecrets(found);
+        // Without any secrets, the first deploy is refused until the missing ones are set.
         List<String> secrets = new ArrayList<>();
-        conversion
-                .envFiles()
-                .forEach(envFile -> secrets.add("import "
-                        + Hints.quote(Path.of(file)
-                                .resolveSibling(envFile)
-                                .normalize()
-                                .toString()) + " --merge"));
-        conversion.secrets().forEach(key -> secrets.add("set " + key));
-        if (secrets.isEmpty() && !target.confirmNoSecrets()) {
+        if (!conversion.missingSecrets().isEmpty()) {
+            secrets.add("set " + String.join(" ", conversion.missingSecrets()));
+        } else if (found.isEmpty() && !target.confirmNoSecrets()) {
             secrets.add("confirm --none");
         }
-        LaunchDefaults defaults = new LaunchDefaults(session);
         String host = host(defaults, target, conversion.servesHttp());
         Path manifest = write(
                 directory,
                 conversion.manifest(target.app().str("name"), target.project().str("name"), ref, host));
         List<String> warnings = new ArrayList<>(defaults.warnings());
+        if (!found.isEmpty() && !stored) {
+            warnings.add("the environment already has secrets, so these were not stored: "
+                    + String.join(", ", found.keySet()));
+        }
         if (ref == null && ImageBuild.defaultFile(directory).isEmpty()) {
             warnings.add("there is no Dockerfile beside vt.toml; add one, or deploy with --image or --dockerfile");
         }
-        return new LaunchReport(target, manifest, host, file, conversion.skipped(), warnings, next(target, secrets));
+        return new LaunchReport(
+                target,
+                manifest,
+                host,
+                conversion.sources(),
+                stored ? List.copyOf(found.keySet()) : List.of(),
+                conversion.skipped(),
+                warnings,
+                next(target, secrets));
     }
 
     /** Runs before anything is created. */
@@ -212,16 +231,6 @@ final class LaunchCommand extends VtCommand {
         if (port != null && (template.ports().isEmpty() || port < 1 || port > 65_535)) {
             throw usage("--port must be from 1 to 65535, for a starter that has a port");
         }
-    }
-
-    private int port(Starter template, LaunchDefaults defaults, Doc app, Path directory) throws IOException {
-        if (port != null || template.ports().isEmpty()) {
-            return Objects.requireNonNullElse(port, 0);
-        }
-        return image == null
-                ? LaunchDefaults.portOfDockerfile(
-                        template, ImageBuild.defaultFile(directory).orElseThrow())
-                : defaults.portOfImage(template, app, image);
     }
 
     /** @param secrets the {@code vt secrets} subcommands that must precede the first deploy */

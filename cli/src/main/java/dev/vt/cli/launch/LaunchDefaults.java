@@ -3,12 +3,14 @@ package dev.vt.cli.launch;
 import dev.vt.cli.core.InputFiles;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliException;
+import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.json.Doc;
-import dev.vt.cli.launch.Starters.Starter;
+import dev.vt.cli.launch.convert.ImageFacts;
 import dev.vt.cli.launch.convert.Values;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,8 @@ final class LaunchDefaults {
 
     private final Session session;
     private final List<String> warnings = new ArrayList<>();
+
+    private final Map<String, ImageFacts> images = new HashMap<>();
 
     LaunchDefaults(Session session) {
         this.session = session;
@@ -69,34 +73,54 @@ final class LaunchDefaults {
         return hostname;
     }
 
-    int portOfImage(Starter starter, Doc app, String image) {
+    /** The response of {@code inspect-image}. */
+    record Inspection(List<String> exposedPorts, List<String> volumes) {}
+
+    /** @param reference null for the Dockerfile in the directory */
+    ImageFacts image(Doc app, Path directory, @Nullable String reference) throws IOException {
+        if (reference != null) {
+            return images.computeIfAbsent(reference, _ -> inspect(app, reference));
+        }
+        Optional<Path> dockerfile = ImageBuild.defaultFile(directory);
+        return dockerfile.isPresent() ? ofDockerfile(dockerfile.get()) : ImageFacts.NONE;
+    }
+
+    private ImageFacts inspect(Doc app, String reference) {
         try {
-            Doc found = session.api()
+            Inspection found = session.api()
                     .once()
                     .query(
                             session.target().orgPath() + "/apps/" + app.str("id") + "/inspect-image",
-                            Map.of("image_ref", image),
-                            "reading the image");
-            return starter.port(tcpPorts(
-                    found.list("exposed_ports").stream().map(port -> port.text().orElse(""))));
+                            Map.of("image_ref", reference),
+                            "reading the image")
+                    .as(Inspection.class);
+            return new ImageFacts(tcpPorts(found.exposedPorts().stream()), found.volumes());
         } catch (CliException e) {
             if (session.shell().interrupts().raised()) {
                 throw e;
             }
-            int assumed = starter.port(List.of());
-            warnings.add("vt.toml assumes port " + assumed + " because the image could not be read: "
+            warnings.add("check the ports and volumes in vt.toml, because " + reference + " could not be read: "
                     + e.error().message());
-            return assumed;
+            return ImageFacts.NONE;
         }
     }
 
-    /** Chooses a port from the EXPOSE lines of the Dockerfile's last stage. */
-    static int portOfDockerfile(Starter starter, Path dockerfile) throws IOException {
+    /** Reads the last stage, but not the image that it is based on. */
+    static ImageFacts ofDockerfile(Path dockerfile) throws IOException {
         String[] stages = InputFiles.text(dockerfile).split("(?im)^\\s*FROM\\s", -1);
-        return starter.port(tcpPorts(stages[stages.length - 1]
-                .lines()
-                .filter(line -> line.matches("(?i)\\s*EXPOSE\\s.*"))
-                .flatMap(Pattern.compile("\\s+")::splitAsStream)));
+        String stage = stages[stages.length - 1];
+        return new ImageFacts(
+                tcpPorts(arguments(stage, "EXPOSE")),
+                arguments(stage, "VOLUME")
+                        .filter(path -> path.matches("/[^$]+"))
+                        .distinct()
+                        .toList());
+    }
+
+    private static Stream<String> arguments(String stage, String instruction) {
+        return stage.lines()
+                .filter(line -> line.matches("(?i)\\s*" + instruction + "\\s.*"))
+                .flatMap(Pattern.compile("[\\s\\[\\],\"]+")::splitAsStream);
     }
 
     private static List<Integer> tcpPorts(Stream<String> exposed) {

@@ -13,14 +13,16 @@ import org.jspecify.annotations.Nullable;
  * The output of {@code vt launch}.
  *
  * @param hostname the hostname of the HTTP route; null if there is none
- * @param source the file that was converted; null for a starter
+ * @param sources the file that was converted, then the others that were read; empty for a starter
+ * @param secrets the names of the secrets that were stored
  * @param skipped the settings of that file that were not carried over
  */
 record LaunchReport(
         LaunchTarget target,
         Path manifest,
         @Nullable String hostname,
-        @Nullable String source,
+        List<String> sources,
+        List<String> secrets,
         List<String> skipped,
         List<String> warnings,
         List<Receipt.Next> next) {
@@ -49,8 +51,9 @@ record LaunchReport(
         if (hostname != null) {
             item.put("url", "https://" + hostname);
         }
-        if (source != null) {
-            item.put("source", source);
+        if (!sources.isEmpty()) {
+            item.put("source", sources.getFirst());
+            item.put("secrets", secrets);
             item.put("skipped", skipped);
         }
         return item;
@@ -60,7 +63,13 @@ record LaunchReport(
         session.out().println("OK    launched " + target.app().str("name"));
         line(session, "app", target.app().str("id"));
         line(session, "env", target.env().str("id"));
-        line(session, "manifest", manifest + (source == null ? "" : ", converted from " + source));
+        line(
+                session,
+                "manifest",
+                manifest + (sources.isEmpty() ? "" : ", converted from " + String.join(", ", sources)));
+        if (!secrets.isEmpty()) {
+            line(session, "secrets", "stored " + String.join(", ", secrets));
+        }
         if (hostname != null) {
             line(session, "url", "https://" + hostname + " (after the first deploy)");
         }

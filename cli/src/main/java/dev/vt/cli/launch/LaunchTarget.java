@@ -6,6 +6,8 @@ import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
+import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,18 +53,43 @@ record LaunchTarget(Session session, Doc project, Doc app, Doc env, boolean envI
      * @return whether the secrets gate is open
      */
     boolean confirmNoSecrets() {
-        String secrets = session.target().orgPath() + "/envs/" + env.str("id") + "/secrets";
         if (!envIsNew) {
-            return session.api().get(secrets, "reading the secrets gate").number("number") > 0;
+            return hasSecrets();
         }
         Doc _ = session.api()
                 .mutate(
                         "POST",
-                        secrets + "/confirm-none",
+                        secretsPath() + "/confirm-none",
                         Map.of(),
                         session.idempotencyKey("secrets"),
                         "confirming that there are no secrets");
         return true;
+    }
+
+    /** Stores the secrets unless the environment has some, because a change would restart its instances. Returns whether it did. */
+    boolean storeFirstSecrets(Map<String, byte[]> values) {
+        if (!envIsNew && hasSecrets()) {
+            return false;
+        }
+        Map<String, Object> encoded = new LinkedHashMap<>();
+        values.forEach((key, value) ->
+                encoded.put(key, Map.of("base64", Base64.getEncoder().encodeToString(value))));
+        Doc _ = session.api()
+                .mutate(
+                        "PATCH",
+                        secretsPath(),
+                        Map.of("set", encoded),
+                        session.idempotencyKey("secrets"),
+                        "storing the secrets");
+        return true;
+    }
+
+    private boolean hasSecrets() {
+        return session.api().get(secretsPath(), "reading the secrets gate").number("number") > 0;
+    }
+
+    private String secretsPath() {
+        return session.target().orgPath() + "/envs/" + env.str("id") + "/secrets";
     }
 
     private static Doc project(Session session, String projects) {

@@ -54,8 +54,12 @@ public final class Starters {
                     .orElse(ports.isEmpty() ? 0 : ports.getFirst());
         }
 
+        String process() {
+            return takesHostname ? "web" : name;
+        }
+
         String manifest(Values values) {
-            String process = takesHostname ? "web" : name;
+            String process = process();
             String head = """
                     schema_version = "v1"
 

@@ -33,6 +33,6 @@ class LaunchManifestTest {
         Path dockerfile = Files.writeString(
                 directory.resolve("Dockerfile"),
                 "FROM a AS build\nEXPOSE 8080\nFROM b\r\nexpose 53/udp 443 2368/tcp\r\n");
-        assertThat(LaunchDefaults.portOfDockerfile(WEB, dockerfile)).isEqualTo(2368);
+        assertThat(WEB.port(LaunchDefaults.ofDockerfile(dockerfile).ports())).isEqualTo(2368);
     }
 }

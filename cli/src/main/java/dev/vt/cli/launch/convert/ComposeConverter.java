@@ -4,110 +4,167 @@ import dev.vt.cli.core.Hints;
 import dev.vt.cli.core.Names;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
+import dev.vt.cli.launch.convert.ComposePorts.Published;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts a Compose file. An app has one image, so the main service and the services that share its image become
- * processes, and every other service needs an app of its own.
- */
+/** Converts a Compose file to one app. The main service gives the app its image, and every service becomes a process. */
 final class ComposeConverter {
-    /** Only these ports get a public route. A database port that is published for development must not become public. */
-    private static final Set<Integer> HTTP_PORTS = Set.of(80, 3000, 4000, 5000, 8000, 8080, 8888);
-
-    private static final Pattern PORT = Pattern.compile("(?:.*:)?([0-9]+)(?:/tcp)?");
-    private static final String VOLUME_SIZE = "10Gi";
-
-    private final Section services;
+    private final SourceFile.Options options;
     private final String file;
-    private final @Nullable Integer httpPort;
-    private final Conversion out = new Conversion();
+    private final Conversion out;
+    private final ComposeProject project;
+    private final Section root;
+    private final Section services;
+    private final ComposeEnvironment environment;
 
-    private ComposeConverter(Section services, String file, @Nullable Integer httpPort) {
-        this.services = services;
+    /** The services that become processes, the main one first. */
+    private final SequencedMap<String, ProcessDraft> processes = new LinkedHashMap<>();
+
+    private final List<String> unlimited = new ArrayList<>();
+
+    private ComposeConverter(Path source, String file, SourceFile.Options options) throws IOException {
+        this.options = options;
         this.file = file;
-        this.httpPort = httpPort;
+        this.out = new Conversion();
+        this.project = new ComposeProject(source, file, out);
+        this.root = project.read();
+        this.services = root.table("services");
+        this.environment = new ComposeEnvironment(project, root.table("secrets"), out);
     }
 
-    /**
-     * @param service the main service; null for the first that is built, or else the first that publishes an HTTP port
-     * @param httpPort the main service's HTTP port; null to recognize a usual one
-     */
-    static Conversion convert(Section root, String file, @Nullable String service, @Nullable Integer httpPort) {
-        ComposeConverter converter = new ComposeConverter(root.table("services"), file, httpPort);
-        Conversion out = converter.out;
-        String main = converter.main(service);
-        out.appName = root.scalar("name", Values::name).orElse(null);
-        if (service != null) {
-            out.appName = Values.name(service).orElse(null);
+    static Conversion convert(Path source, String file, SourceFile.Options options) throws IOException {
+        return new ComposeConverter(source, file, options).convert();
+    }
+
+    private Conversion convert() throws IOException {
+        Optional<String> projectName = Optional.ofNullable(project.variables().get("COMPOSE_PROJECT_NAME"));
+        out.appName = Optional.ofNullable(options.service())
+                .or(() -> projectName)
+                .or(() -> root.text("name"))
+                .flatMap(Values::name)
+                .orElse(null);
+        select();
+        ComposeVolumes volumes = new ComposeVolumes(project, out);
+        for (Map.Entry<String, ProcessDraft> entry : processes.entrySet()) {
+            Section service = services.table(entry.getKey());
+            ProcessDraft process = entry.getValue();
+            settings(entry.getKey(), service, process);
+            environment.convert(service, process);
+            ImageFacts image = options.images().of(process.image == null ? out.image : process.image);
+            ports(entry.getKey(), service, process, image);
+            List<String> mounted = volumes.convert(service, process);
+            if (!runsOnce(entry.getKey())) {
+                out.mountImageVolumes(
+                        process,
+                        service.path("image"),
+                        image.volumes().stream()
+                                .filter(path -> !mounted.contains(path))
+                                .toList());
+            }
+            restart(entry.getKey(), service, process);
         }
-        converter.convertServices(main);
-        root.use("version");
-        root.keys().stream().filter(key -> key.startsWith("x-")).forEach(root::use);
-        Section volumes = root.table("volumes");
-        for (String name : volumes.keys()) {
-            // The options of a volume, such as its driver, remain unused.
-            List<Section> _ = volumes.tables(name);
-            volumes.use(name);
-        }
-        out.skipUnused(root);
+        route();
+        processes.forEach(this::reportDifferences);
+        reportRest();
         return out;
     }
 
-    private String main(@Nullable String wanted) {
-        List<String> names = services.keys();
-        if (names.isEmpty()) {
-            throw new CliException(
-                    CliError.usage("invalid_argument", file + " has no services", SourceFile.IGNORE_HINT));
-        }
-        if (wanted != null && !names.contains(wanted)) {
-            throw new CliException(CliError.usage(
-                    "invalid_argument", file + " has no service '" + wanted + "'", "use one of " + Names.some(names)));
-        }
-        return Optional.ofNullable(wanted)
-                .or(() -> names.stream()
-                        .filter(name -> services.table(name).peek("build") != null)
-                        .findFirst())
-                .or(() -> names.stream()
-                        .filter(name -> publishesHttp(services.table(name)))
-                        .findFirst())
-                .orElse(names.getFirst());
-    }
-
-    private static boolean publishesHttp(Section service) {
-        return service.peek("ports") instanceof List<?> ports
-                && ports.stream().flatMap(port -> containerPort(port).stream()).anyMatch(HTTP_PORTS::contains);
-    }
-
-    private void convertServices(String main) {
+    private void select() throws IOException {
+        List<String> active = active();
+        String main = main(active);
         Section first = services.table(main);
-        image(first);
-        process(main, first, true);
-        for (String name : services.keys()) {
+        out.image = image(first);
+        build(first);
+        processes.put(main, out.addProcess(main));
+        for (String name : active) {
             Section service = services.table(name);
             if (name.equals(main)) {
                 continue;
             }
-            if (sameImage(first, service) && Values.name(name).isPresent()) {
+            if (sameImage(first, service)) {
                 service.use("image", "build");
-                process(name, service, false);
+                processes.put(name, out.addProcess(name));
+            } else if (options.service() != null) {
+                leaveOut(name, "it has another image than the service that was selected");
+            } else if (service.peek("build") != null) {
+                leaveOut(
+                        name,
+                        "it does not run, because an app has one Dockerfile. Push its image, replace build with image, and launch again");
             } else {
-                service.useAll();
-                services.use(name);
-                String word = Hints.quote(name);
-                out.skip(
-                        services.path(name),
-                        "it has another image, so it needs an app of its own: vt launch --from " + Hints.quote(file)
-                                + " --service " + word + " --dir " + word);
+                ProcessDraft process = out.addProcess(name);
+                process.image = image(service);
+                processes.put(name, process);
             }
         }
+    }
+
+    /** Returns the services that {@code docker compose up} starts. */
+    private List<String> active() throws IOException {
+        List<String> enabled =
+                List.of(project.variables().getOrDefault("COMPOSE_PROFILES", "").split("\\s*,\\s*", -1));
+        List<String> active = new ArrayList<>();
+        for (String name : services.keys()) {
+            List<String> profiles = services.table(name).texts("profiles");
+            if (ComposePorts.isTraefik(services.table(name)) && !name.equals(options.service())) {
+                leaveOut(name, "it does not run, because it needs Docker; the route in vt.toml replaces it");
+            } else if (profiles.isEmpty()
+                    || name.equals(options.service())
+                    || enabled.contains("*")
+                    || profiles.stream().anyMatch(enabled::contains)) {
+                active.add(name);
+            } else {
+                leaveOut(
+                        name,
+                        "it does not run, because its profile is off; to include it, set COMPOSE_PROFILES="
+                                + profiles.getFirst() + " in .env");
+            }
+        }
+        return active;
+    }
+
+    private String main(List<String> active) {
+        String wanted = options.service();
+        if (active.isEmpty()) {
+            throw SourceFile.invalid(
+                    file + " has no services" + (services.keys().isEmpty() ? "" : " without a profile"));
+        }
+        if (wanted != null && !active.contains(wanted)) {
+            throw new CliException(CliError.usage(
+                    "invalid_argument",
+                    file + " has no service '" + wanted + "'",
+                    "use one of " + Names.some(services.keys())));
+        }
+        return wanted != null
+                ? wanted
+                : Collections.min(
+                        active,
+                        Comparator.comparing(
+                                        (String name) -> services.table(name).peek("build") == null)
+                                .thenComparing(name -> ComposePorts.isBacking(services.table(name)))
+                                .thenComparing(
+                                        name -> condition(services.keys(), name, "service_completed_successfully"))
+                                .thenComparingInt(name -> ComposePorts.web(services.table(name))
+                                        .map(Published::rank)
+                                        .orElse(Integer.MAX_VALUE))
+                                .thenComparing(name -> condition(active, name, "")));
+    }
+
+    private void leaveOut(String name, String reason) {
+        services.table(name).useAll();
+        out.skip(services.path(name), reason);
     }
 
     private static boolean sameImage(Section main, Section other) {
@@ -115,158 +172,242 @@ final class ComposeConverter {
         return other.peek(key) != null && Objects.equals(main.peek(key), other.peek(key));
     }
 
-    private void image(Section service) {
-        if (service.peek("build") == null) {
-            out.image = service.scalar("image", Interpolation::resolve).orElse(null);
-            return;
-        }
-        // With a build, the image is only the tag of the result.
+    /** Null if the image is built; its name is then only the tag of the result. */
+    private @Nullable String image(Section service) {
         service.use("image");
-        Section build = service.table("build");
-        service.text("build")
-                .or(() -> build.text("context"))
-                .filter(context -> !context.matches("\\./?"))
-                .ifPresent(context -> out.skip(
-                        service.path("build"),
-                        "the build context is the directory of vt.toml, so that file must be in " + context));
-        BuildSettings.report(out, build, "target");
-    }
-
-    private void process(String name, Section service, boolean main) {
-        ProcessDraft process = new ProcessDraft(Values.name(name).orElse("web"));
-        out.processes.add(process);
-        process.settings
-                .set("command", command(service, "entrypoint"))
-                .set("args", command(service, "command"))
-                .set("workdir", service.scalar("working_dir", Interpolation::resolve))
-                .set("user", service.scalar("user", Interpolation::resolve));
-        Section deploy = service.table("deploy");
-        Section limits = deploy.table("resources").table("limits");
-        process.replicas = deploy.scalar("replicas", Values.integer(0, 100)).orElse(1);
-        process.resources
-                .set("memory", service.scalar("mem_limit", Values.size("")))
-                .set("memory", limits.scalar("memory", Values.size("")))
-                .set("cpu", service.scalar("cpus", Values::cores))
-                .set("cpu", limits.scalar("cpus", Values::cores));
-        process.restart.set("policy", service.scalar("restart", ComposeConverter::restartPolicy));
-        process.stop
-                .set("signal", service.scalar("stop_signal", Values::signal))
-                .set("grace_seconds", service.scalar("stop_grace_period", Values.seconds("s", 0, 300)));
-        environment(service, process);
-        ports(service, process, main);
-        items(service, "volumes").forEach(volume -> volume(service.path("volumes"), volume, process));
-        if (service.peek("healthcheck") != null) {
-            service.use("healthcheck");
-            out.skip(
-                    service.path("healthcheck"), "a health check uses a TCP port or an HTTP path, and runs no command");
+        if (service.peek("build") != null) {
+            return null;
         }
-        service.use("container_name");
-    }
-
-    private List<String> command(Section service, String key) {
-        List<String> words = new ArrayList<>();
-        for (String word : Values.command(service, key)) {
-            Optional<String> resolved = Interpolation.resolve(word);
-            if (resolved.isEmpty()) {
-                out.skip(service.path(key), "it uses a variable of the shell that runs Compose");
-                return List.of();
-            }
-            words.add(resolved.get());
-        }
-        return words;
-    }
-
-    private static Optional<String> restartPolicy(String policy) {
-        return switch (policy) {
-            case "always", "unless-stopped" -> Optional.of("always");
-            case "on-failure" -> Optional.of("on-failure");
-            case "no", "false" -> Optional.of("never");
-            default -> Optional.empty();
+        return switch (service.peek("image")) {
+            case String reference -> reference;
+            case Withheld withheld ->
+                throw SourceFile.invalid(file + ": " + service.path("image") + ": " + withheld.reason());
+            case null, default -> throw SourceFile.invalid(file + ": " + service.path("image") + " is missing");
         };
     }
 
-    private void environment(Section service, ProcessDraft process) {
-        Section table = service.table("environment");
-        for (String name : table.keys()) {
-            variable(table.path(name), name, table.text(name), process);
-            table.use(name);
-        }
-        for (String entry : service.texts("environment")) {
-            String[] parts = entry.split("=", 2);
-            Optional<String> value = parts.length == 2 ? Optional.of(parts[1]) : Optional.empty();
-            variable(table.path(parts[0]), parts[0], value, process);
-        }
-        service.texts("env_file").stream()
-                .filter(name -> !out.envFiles.contains(name))
-                .forEach(out.envFiles::add);
-    }
-
-    private void variable(String path, String name, Optional<String> value, ProcessDraft process) {
-        value.flatMap(Interpolation::resolve)
-                .ifPresentOrElse(
-                        text -> out.variable(process.vars, path, name, text),
-                        () -> out.needSecret(path, name, "its value is not in the file; set it as a secret"));
-    }
-
-    private void ports(Section service, ProcessDraft process, boolean main) {
-        if (main && httpPort != null) {
-            out.serveHttp(process, httpPort);
-        }
-        for (Object entry : items(service, "ports")) {
-            Optional<Integer> found = containerPort(entry);
-            if (found.isEmpty()) {
-                out.skip(service.path("ports"), entry + " is not a single TCP port");
-                continue;
-            }
-            int port = found.get();
-            process.ports.add(port);
-            boolean http = httpPort == null ? HTTP_PORTS.contains(port) && !isLoopback(entry) : port == httpPort;
-            if (!http || !out.serveHttp(process, port)) {
-                out.skip(service.path("ports"), "port " + port + " is not published; add a route if it must be public");
-            }
-        }
-        service.texts("expose").forEach(entry -> containerPort(entry).ifPresent(process.ports::add));
-    }
-
-    private static Optional<Integer> containerPort(Object entry) {
-        if (entry instanceof Map<?, ?> port) {
-            return "udp".equals(port.get("protocol"))
-                    ? Optional.empty()
-                    : Values.port(String.valueOf(port.get("target")));
-        }
-        Matcher port = PORT.matcher(String.valueOf(entry));
-        return port.matches() ? Values.port(port.group(1)) : Optional.empty();
-    }
-
-    private static boolean isLoopback(Object entry) {
-        Object address = entry instanceof Map<?, ?> port ? port.get("host_ip") : entry;
-        return String.valueOf(address).matches("(127\\.|\\[?::1\\b|localhost).*");
-    }
-
-    private void volume(String path, Object entry, ProcessDraft process) {
-        List<String> parts = entry instanceof Map<?, ?> map
-                ? List.of(
-                        Objects.toString(map.get("source"), ""),
-                        Objects.toString(map.get("target"), ""),
-                        Boolean.TRUE.equals(map.get("read_only")) ? "ro" : "rw")
-                : List.of(String.valueOf(entry).split(":", -1));
-        Optional<String> name = Values.name(parts.getFirst());
-        if (parts.size() < 2 || !parts.getFirst().matches("[A-Za-z0-9][A-Za-z0-9_.-]*") || name.isEmpty()) {
-            out.skip(path, entry + " is not a named volume; copy files into the image, or declare a volume");
+    private void build(Section service) {
+        if (service.peek("build") == null) {
             return;
         }
-        TomlTable mount = new TomlTable().set("path", parts.get(1).replaceFirst("(.)/+$", "$1"));
-        if (parts.size() > 2 && List.of(parts.get(2).split(",", -1)).contains("ro")) {
-            mount.set("read_only", true);
+        Section build = service.table("build");
+        String context = build.text("context").orElse(".");
+        if (!project.path(context).equals(options.directory().toAbsolutePath().normalize())) {
+            out.skip(
+                    build.path("context"),
+                    "vt builds the directory of vt.toml. Delete that file, and run: vt launch --from "
+                            + Hints.quote(file) + " --dir "
+                            + Hints.quote(project.shown(context).isEmpty() ? "." : project.shown(context)));
         }
-        out.mount(process, path, name.get(), VOLUME_SIZE, mount);
+        BuildSettings.report(out, build, "target");
     }
 
-    private static List<?> items(Section service, String key) {
-        if (service.peek(key) instanceof List<?> items) {
-            service.use(key);
-            return items;
+    private void settings(String name, Section service, ProcessDraft process) {
+        process.settings
+                .set("image", Optional.ofNullable(process.image))
+                .set("depends_on", dependencies(service))
+                .set("command", command(service, "entrypoint"))
+                .set("args", command(service, "command"))
+                .set("workdir", service.text("working_dir"))
+                .set("user", service.text("user"));
+        Section deploy = service.table("deploy");
+        Section limits = deploy.table("resources").table("limits");
+        // A limit of 0 is no limit.
+        limits.keys().stream().filter(key -> "0".equals(limits.peek(key))).forEach(limits::use);
+        process.replicas = deploy.scalar("replicas", Values.integer(0, 100))
+                .or(() -> service.scalar("scale", Values.integer(0, 100)))
+                .orElse(1);
+        Optional<String> memory = Stream.of(
+                        limits.scalar("memory", Values.size("")), service.scalar("mem_limit", Values.size("")))
+                .flatMap(Optional::stream)
+                .findFirst();
+        if (memory.isEmpty()) {
+            unlimited.add(name);
         }
+        process.resources
+                .set("memory", memory)
+                .set("cpu", service.scalar("cpus", Values::cores))
+                .set("cpu", limits.scalar("cpus", Values::cores));
+        process.stop
+                .set("signal", service.scalar("stop_signal", Values::signal))
+                .set("grace_seconds", service.scalar("stop_grace_period", Values.seconds("s", 0, 300)));
+    }
+
+    private List<String> dependencies(Section service) {
+        Section dependencies = service.table("depends_on");
+        dependencies.useAll();
+        return dependencies.keys().stream()
+                .map(processes::get)
+                .filter(Objects::nonNull)
+                .map(process -> process.name)
+                .toList();
+    }
+
+    /** @param condition empty for any */
+    private boolean condition(Collection<String> dependents, String name, String condition) {
+        return dependents.stream()
+                .map(dependent -> services.table(dependent).peek("depends_on"))
+                .anyMatch(all -> all instanceof Map<?, ?> map
+                        && map.containsKey(name)
+                        && (condition.isEmpty()
+                                || map.get(name) instanceof Map<?, ?> link && condition.equals(link.get("condition"))));
+    }
+
+    private boolean runsOnce(String name) {
+        return condition(services.keys(), name, "service_completed_successfully");
+    }
+
+    private List<String> command(Section service, String key) {
+        List<String> words = Values.command(service, key);
+        Optional<String> obstacle = Credentials.inCommand(words)
+                ? Optional.of(new Withheld.Credential("").reason())
+                : service.withheld(key).map(Withheld::reason);
+        if (obstacle.isEmpty()) {
+            return words;
+        }
+        service.use(key);
+        out.skip(
+                service.path(key),
+                "the image's own runs instead, because " + obstacle.get()
+                        + ". Add it to vt.toml; with sh -c it can read a secret as $NAME");
         return List.of();
+    }
+
+    private void restart(String name, Section service, ProcessDraft process) {
+        String policy = service.text("restart").orElse("");
+        if (runsOnce(name)) {
+            process.restart.set("policy", "never");
+        } else if (policy.startsWith("on-failure")) {
+            process.restart
+                    .set("policy", "on-failure")
+                    .set("max_retries", Values.integer(0, 100).apply(policy.replaceFirst("on-failure:?", "")));
+        } else if (policy.equals("always") || policy.equals("unless-stopped")) {
+            process.restart.set("policy", "always");
+        } else if (!policy.isEmpty() && !condition(processes.keySet(), name, "")) {
+            process.restart.set("policy", "never");
+        } else if (process.ports.isEmpty()) {
+            // It may be a job that exits. With never, its dependents would wait for that exit.
+            process.restart.set("policy", "on-failure");
+        }
+    }
+
+    private void ports(String name, Section service, ProcessDraft process, ImageFacts image) {
+        ComposePorts.web(service).ifPresent(web -> process.ports.add(web.port()));
+        for (Object entry : service.items("ports")) {
+            ComposePorts.parse(entry)
+                    .ifPresentOrElse(
+                            published -> process.ports.add(published.port()),
+                            () -> out.skip(
+                                    service.path("ports"),
+                                    entry instanceof Withheld withheld
+                                            ? "a port is not published, because " + withheld.reason()
+                                            : entry + " is not published: it is not a single TCP port"));
+        }
+        service.items("expose")
+                .forEach(entry -> ComposePorts.parse(entry).ifPresent(exposed -> process.ports.add(exposed.port())));
+        // With another command, an image is often a worker that does not open the ports of EXPOSE.
+        boolean ownCommand = service.peek("command") != null || service.peek("entrypoint") != null;
+        boolean listens = !ownCommand
+                || ComposePorts.isBacking(service)
+                || condition(processes.keySet(), name, "service_healthy");
+        if (process.ports.isEmpty() && listens && !runsOnce(name)) {
+            image.ports().stream().filter(port -> port != 443).findFirst().ifPresent(process.ports::add);
+            if (!ComposePorts.isBacking(service)) {
+                ComposePorts.likelyHttp(image.ports()).ifPresent(port -> process.ports.addFirst(port));
+            }
+            process.ports.addAll(image.ports());
+        }
+    }
+
+    /** Routes the hostname to the best published port or, in a file that was written for a proxy, to an exposed port of the main service. */
+    private void route() {
+        Map.Entry<String, ProcessDraft> main = processes.firstEntry();
+        Optional<ProcessDraft> proxied = processes.entrySet().stream()
+                .filter(entry -> ComposePorts.isBehindTraefik(services.table(entry.getKey()))
+                        && ComposePorts.likelyHttp(entry.getValue().ports).isPresent())
+                .map(Map.Entry::getValue)
+                .findFirst();
+        List<Map.Entry<ProcessDraft, Published>> published = processes.entrySet().stream()
+                .flatMap(entry ->
+                        ComposePorts.web(services.table(entry.getKey()))
+                                .map(web -> Map.entry(entry.getValue(), web))
+                                .stream())
+                .toList();
+        if (options.port() != null) {
+            int port = options.port();
+            out.serveHttp(
+                    processes.values().stream()
+                            .filter(process -> process.ports.contains(port))
+                            .findFirst()
+                            .orElse(main.getValue()),
+                    port);
+        } else if (proxied.isPresent()) {
+            out.serveHttp(
+                    proxied.get(), ComposePorts.likelyHttp(proxied.get().ports).orElseThrow());
+        } else if (!published.isEmpty()) {
+            published.stream()
+                    .filter(entry -> !entry.getValue().isLoopback())
+                    .min(Comparator.comparingInt(entry -> entry.getValue().rank()))
+                    .ifPresent(entry ->
+                            out.serveHttp(entry.getKey(), entry.getValue().port()));
+        } else if (!ComposePorts.isBacking(services.table(main.getKey()))) {
+            ComposePorts.likelyHttp(main.getValue().ports).ifPresent(port -> out.serveHttp(main.getValue(), port));
+        }
+        if (!out.servesHttp()) {
+            out.skip(
+                    "services",
+                    "the app has no route, because no HTTP port is published to other machines; to choose one, delete vt.toml and launch with --port");
+        }
+    }
+
+    private void reportDifferences(String name, ProcessDraft process) {
+        Section service = services.table(name);
+        service.items("ports").stream()
+                .flatMap(entry -> ComposePorts.parse(entry).stream())
+                .map(Published::port)
+                .distinct()
+                .filter(port -> !out.isRouted(process, port))
+                .forEach(port -> out.skip(
+                        service.path("ports"),
+                        "only the app's processes reach port " + port + "; add a route if it must be public"));
+        if (service.peek("healthcheck") != null) {
+            service.use("healthcheck");
+            out.skip(
+                    service.path("healthcheck"),
+                    "the command does not run; the process is ready "
+                            + (process.ports.isEmpty()
+                                    ? "after 2 seconds"
+                                    : "when port " + process.ports.getFirst() + " accepts connections"));
+        }
+        service.use("container_name");
+        Stream.of(name, Objects.toString(service.peek("container_name"), name))
+                .distinct()
+                .filter(alias -> !alias.equalsIgnoreCase(process.name)
+                        && (environment.mentions(alias) || alias.equals(name) && !process.ports.isEmpty()))
+                .forEach(alias -> out.skip(
+                        services.path(name),
+                        "the name " + alias + " does not resolve; use " + process.name
+                                + " in variables, secrets and files"));
+    }
+
+    private void reportRest() {
+        if (!unlimited.isEmpty()) {
+            out.skip(
+                    "services",
+                    "a process needs a memory limit, and is killed above it; 512Mi was chosen for "
+                            + String.join(", ", unlimited));
+        }
+        root.use("version", "name");
+        Stream.concat(Stream.of(root), processes.keySet().stream().map(services::table))
+                .forEach(section -> section.keys().stream()
+                        .filter(key -> key.startsWith("x-"))
+                        .forEach(section::use));
+        Section volumes = root.table("volumes");
+        for (String name : volumes.keys()) {
+            // The options of a volume, such as its driver, remain unused.
+            volumes.table(name).use("name");
+            volumes.use(name);
+        }
+        out.skipUnused(root, ComposeLosses::consequence);
     }
 }

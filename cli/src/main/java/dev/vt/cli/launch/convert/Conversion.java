@@ -7,17 +7,18 @@ import dev.vt.manifest.Manifests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The manifest that a converter builds, and what the user must add to it. Used by one thread. */
 public final class Conversion {
-    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/@\\s:]*:[^/@\\s]+@");
+    static final String VOLUME_SIZE = "10Gi";
     private static final int DEFAULT_PLAIN_PORT = 8080;
 
     private record Web(ProcessDraft process, int port) {}
@@ -28,8 +29,8 @@ public final class Conversion {
     private final Map<String, String> volumes = new LinkedHashMap<>();
     private final List<TomlTable> routes = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
-    private final Set<String> secrets = new LinkedHashSet<>();
-    final List<String> envFiles = new ArrayList<>();
+    final SecretPool secrets = new SecretPool();
+    final List<String> sources = new ArrayList<>();
 
     @Nullable
     String appName;
@@ -59,41 +60,56 @@ public final class Conversion {
         return List.copyOf(skipped);
     }
 
-    /** Returns the names of the variables that must be set as secrets. */
-    public List<String> secrets() {
-        return List.copyOf(secrets);
+    /** Returns the secrets whose values were found. */
+    public Map<String, byte[]> secretValues() {
+        return secrets.known();
     }
 
-    /** Returns the {@code .env} files to import as secrets, relative to the source file. */
-    public List<String> envFiles() {
-        return List.copyOf(envFiles);
+    /** Returns the names of the secrets that the user must set. */
+    public List<String> missingSecrets() {
+        return secrets.unknown();
+    }
+
+    /** Returns the files that were read. */
+    public List<String> sources() {
+        return List.copyOf(sources);
     }
 
     void skip(String path, String reason) {
         skipped.add(path + ": " + reason);
     }
 
-    void skipUnused(Section root) {
-        root.unused().forEach(path -> skip(path, "vt.toml has no equivalent"));
+    /** @param consequence what follows from ignoring the key at a path */
+    void skipUnused(Section root, UnaryOperator<String> consequence) {
+        root.forEachUnused((path, withheld) -> skip(
+                path,
+                withheld.map(value -> "it has no effect, because " + value.reason())
+                        .orElseGet(() -> consequence.apply(path))));
     }
 
-    void needSecret(String path, String name, String reason) {
-        if (name.matches("[A-Za-z_][A-Za-z0-9_]*")) {
-            secrets.add(name);
+    /** Adds a process with a valid, unique name. */
+    ProcessDraft addProcess(String name) {
+        ProcessDraft process = new ProcessDraft(unique(
+                Values.name(name).orElse("web"),
+                taken -> processes.stream().anyMatch(other -> other.name.equals(taken))));
+        processes.add(process);
+        return process;
+    }
+
+    private static String unique(String name, Predicate<String> taken) {
+        String candidate = name;
+        for (int n = 2; taken.test(candidate); n++) {
+            candidate = name.substring(0, Math.min(name.length(), 28)).replaceFirst("-$", "") + "-" + n;
         }
-        skip(path, reason);
+        return candidate;
     }
 
     /** Adds a variable unless it looks like a credential, because manifests are stored permanently. */
     void variable(TomlTable table, String path, String name, String value) {
-        String probe = "schema_version = \"v1\"\n[processes.p.resources]\nmemory = \"1Gi\"\n"
-                + new TomlTable().set(name, value).render("[env.vars]");
-        List<Finding> findings = switch (Manifests.read(probe.getBytes(StandardCharsets.UTF_8))) {
-            case ManifestResult.Valid valid -> valid.warnings();
-            case ManifestResult.Invalid invalid -> invalid.errors();
-        };
-        if (URL_WITH_PASSWORD.matcher(value).find() || findings.stream().anyMatch(Conversion::isSecret)) {
-            needSecret(path, name, "looks like a credential; set it as a secret");
+        List<Finding> findings = variableFindings(name, value);
+        if (isCredential(name, value)) {
+            secrets.require(name);
+            skip(path, "looks like a credential; set it as a secret");
         } else if (findings.isEmpty()) {
             table.set(name, value);
         } else {
@@ -101,8 +117,32 @@ public final class Conversion {
         }
     }
 
-    private static boolean isSecret(Finding finding) {
-        return finding.code() == FindingCode.E_SECRET_VALUE || finding.code() == FindingCode.W_SECRET_NAME;
+    static boolean isCredential(String name, String value) {
+        return Credentials.inVariable(name, value)
+                || variableFindings(name, value).stream()
+                        .anyMatch(finding -> finding.code() == FindingCode.E_SECRET_VALUE
+                                || finding.code() == FindingCode.W_SECRET_NAME);
+    }
+
+    private static List<Finding> variableFindings(String name, String value) {
+        return findings(new TomlTable().set(name, value).render("[env.vars]"));
+    }
+
+    /** Returns why the tables of the process {@code p} are not valid. */
+    static Optional<String> error(String tables) {
+        return findings(tables).stream()
+                .filter(finding -> !finding.code().isWarning())
+                .map(Finding::message)
+                .findFirst();
+    }
+
+    /** Validates tables in a manifest that has only the process {@code p}. */
+    private static List<Finding> findings(String tables) {
+        String probe = "schema_version = \"v1\"\n[processes.p.resources]\nmemory = \"1Gi\"\n" + tables;
+        return switch (Manifests.read(probe.getBytes(StandardCharsets.UTF_8))) {
+            case ManifestResult.Valid valid -> valid.warnings();
+            case ManifestResult.Invalid invalid -> invalid.errors();
+        };
     }
 
     /** Routes the app's hostname to a port. Returns false if another port already has it. */
@@ -119,17 +159,80 @@ public final class Conversion {
         routes.add(route(process, port).set("listen_port", listenPort).set("kind", "tcp_raw"));
     }
 
+    boolean isRouted(ProcessDraft process, int port) {
+        return new Web(process, port).equals(web);
+    }
+
     void mount(ProcessDraft process, String path, String volume, String size, TomlTable mount) {
-        if (volumes.putIfAbsent(volume, size) != null) {
-            skip(path, "a volume can be mounted only once, by one process");
+        if (volumes.containsKey(volume)) {
+            skip(
+                    path,
+                    "volume " + volume
+                            + " is already mounted, and cannot be shared: this process does not see its files, and loses its own at each restart");
             return;
         }
-        process.mounts.add(mount.set("volume", volume));
+        mount.set("volume", volume);
+        StringBuilder probe = new StringBuilder(renderVolumes(volumes)).append(renderVolumes(Map.of(volume, size)));
+        Stream.concat(process.mounts.stream(), Stream.of(mount))
+                .forEach(each -> probe.append(each.render("[[processes.p.mounts]]")));
+        Optional<String> error = error(probe.toString());
+        if (error.isPresent()) {
+            skip(path, "volume " + volume + " is not mounted, so its data is lost at each restart: " + error.get());
+            return;
+        }
+        volumes.put(volume, size);
+        process.mounts.add(mount);
         skip(path, "the data is not copied; volume " + volume + " starts empty, with " + size);
         if (process.replicas > 1) {
             process.replicas = 1;
             skip(path, "a process with a volume has only one replica");
         }
+    }
+
+    /** Mounts a new volume that is named after the process and the directory. */
+    void mountData(ProcessDraft process, String path, String directory) {
+        String name = Values.name(process.name + "-" + directory.replaceFirst(".*/(?=.)", ""))
+                .orElseThrow();
+        mount(process, path, unique(name, volumes::containsKey), VOLUME_SIZE, new TomlTable().set("path", directory));
+    }
+
+    /** Gives each {@code VOLUME} of the image a volume, unless the process has a mount above or below it. */
+    void mountImageVolumes(ProcessDraft process, String path, List<String> directories) {
+        for (String declared : directories) {
+            String directory = declared.replaceFirst("(.)/+$", "$1");
+            if (process.mounts.stream()
+                    .map(mount -> mount.get("path") + "/")
+                    .anyMatch(mount -> mount.startsWith(directory + "/") || (directory + "/").startsWith(mount))) {
+                continue;
+            }
+            if (process.replicas > 1) {
+                skip(
+                        path,
+                        "the data in " + directory + " is lost at each restart, because replicas cannot have volumes");
+            } else {
+                mountData(process, path, directory);
+            }
+        }
+    }
+
+    /** Returns the tables that give a starter's process a volume for each {@code VOLUME} of its image. */
+    public static String volumeTables(String processName, List<String> directories) {
+        Conversion conversion = new Conversion();
+        ProcessDraft process = conversion.addProcess(processName);
+        conversion.mountImageVolumes(process, "image", directories);
+        return process.mounts.stream()
+                        .map(mount -> mount.render("[[processes." + processName + ".mounts]]"))
+                        .collect(Collectors.joining())
+                + renderVolumes(conversion.volumes);
+    }
+
+    private static String renderVolumes(Map<String, String> sizes) {
+        return sizes.entrySet().stream()
+                .map(volume -> new TomlTable()
+                        .set("name", volume.getKey())
+                        .set("size", volume.getValue())
+                        .render("[[volumes]]"))
+                .collect(Collectors.joining());
     }
 
     /** @param hostname null to serve HTTP on a TCP port of its own */
@@ -140,10 +243,9 @@ public final class Conversion {
                         .set("ref", Optional.ofNullable(imageRef))
                         .render("[image]"))
                 .append(vars.render("[env.vars]"));
-        processes.forEach(process -> out.append(process.render()));
+        processes.forEach(process -> out.append(process.render(secrets.selection(process))));
         out.append(deploy.render("[deploy]"));
-        volumes.forEach((name, size) ->
-                out.append(new TomlTable().set("name", name).set("size", size).render("[[volumes]]")));
+        out.append(renderVolumes(volumes));
         if (web != null) {
             TomlTable route = route(web.process(), web.port());
             if (hostname == null) {

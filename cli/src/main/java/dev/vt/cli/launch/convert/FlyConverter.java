@@ -47,7 +47,7 @@ final class FlyConverter {
         if ("rolling".equals(deploy.peek("strategy"))) {
             deploy.use("strategy");
         }
-        out.skipUnused(root);
+        out.skipUnused(root, _ -> "vt.toml has no equivalent");
         out.skip("secrets", "they are not part of fly.toml; set any that the app needs with vt secrets set");
         return out;
     }

@@ -1,26 +1,91 @@
 package dev.vt.cli.launch.convert;
 
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Resolves the variables in a Compose value to their defaults. The user's environment is never read, because it holds secrets. */
+/**
+ * Replaces the variables in one value of a Compose file, by the rules of Compose. The variables are those of {@code .env}; the user's environment is
+ * never read, because it holds unrelated secrets.
+ */
 final class Interpolation {
-    private static final Pattern VARIABLE = Pattern.compile("\\$(?:(\\$)|\\{\\w+:?-([^${}]*)}|[{A-Za-z_])");
+    private static final Pattern REFERENCE =
+            Pattern.compile("\\$(?:\\$|([A-Za-z_]\\w*)|\\{([A-Za-z_]\\w*)(}|:?[-+?]))");
+    private static final int MAX_DEPTH = 16;
 
-    private Interpolation() {}
+    private final Map<String, String> variables;
+    private @Nullable String missing;
+    private boolean credential;
 
-    /** Empty if a variable has no default. */
-    static Optional<String> resolve(String value) {
-        Matcher variable = VARIABLE.matcher(value);
-        StringBuilder out = new StringBuilder();
-        while (variable.find()) {
-            String replacement = variable.group(1) != null ? variable.group(1) : variable.group(2);
-            if (replacement == null) {
-                return Optional.empty();
-            }
-            variable.appendReplacement(out, Matcher.quoteReplacement(replacement));
+    private Interpolation(Map<String, String> variables) {
+        this.variables = variables;
+    }
+
+    /** Returns a String, or a {@link Withheld}. */
+    static Object resolve(String value, Map<String, String> variables) {
+        Interpolation one = new Interpolation(variables);
+        String text = one.expand(value, 0);
+        if (one.missing != null) {
+            return new Withheld.Unresolved(one.missing);
         }
-        return Optional.of(variable.appendTail(out).toString());
+        return one.credential ? new Withheld.Credential(text) : text;
+    }
+
+    private String expand(String value, int depth) {
+        StringBuilder out = new StringBuilder();
+        Matcher reference = REFERENCE.matcher(value);
+        int from = 0;
+        while (reference.find(from)) {
+            out.append(value, from, reference.start());
+            from = reference.end();
+            String name = reference.group(1) == null ? reference.group(2) : reference.group(1);
+            String operator = Objects.requireNonNullElse(reference.group(3), "}");
+            if (name == null) {
+                out.append('$');
+            } else if (operator.equals("}")) {
+                out.append(required(name, variables.get(name)));
+            } else {
+                int end = closingBrace(value, from);
+                if (end < 0 || depth == MAX_DEPTH) {
+                    return required(name, null);
+                }
+                out.append(conditional(name, operator, value.substring(from, end), depth));
+                from = end + 1;
+            }
+        }
+        return out.append(value, from, value.length()).toString();
+    }
+
+    private String conditional(String name, String operator, String word, int depth) {
+        String value = variables.get(name);
+        // With a colon, an empty variable counts as unset.
+        String set = "".equals(value) && operator.startsWith(":") ? null : value;
+        return switch (operator.charAt(operator.length() - 1)) {
+            case '-' -> required(name, set == null ? expand(word, depth + 1) : set);
+            case '+' -> set == null ? "" : expand(word, depth + 1);
+            default -> required(name, set);
+        };
+    }
+
+    private String required(String name, @Nullable String value) {
+        if (value == null) {
+            missing = Objects.requireNonNullElse(missing, name);
+            return "";
+        }
+        credential |= Credentials.inVariable(name, value);
+        return value;
+    }
+
+    private static int closingBrace(String value, int from) {
+        int open = 1;
+        for (int i = from; i < value.length(); i++) {
+            open += value.charAt(i) == '{' ? 1 : value.charAt(i) == '}' ? -1 : 0;
+            if (open == 0) {
+                return i;
+            }
+        }
+        return -1;
     }
 }

@@ -3,7 +3,10 @@ package dev.vt.cli.launch.convert;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
 
 /** The tables of one process, which a converter fills in. */
 final class ProcessDraft {
@@ -14,15 +17,25 @@ final class ProcessDraft {
     final TomlTable restart = new TomlTable();
     final TomlTable stop = new TomlTable();
     final TomlTable health = new TomlTable();
-    final Set<Integer> ports = new LinkedHashSet<>();
+    final SequencedSet<Integer> ports = new LinkedHashSet<>();
     final List<TomlTable> mounts = new ArrayList<>();
+    final List<TomlTable> files = new ArrayList<>();
     int replicas = 1;
+    boolean secretFiles;
+
+    /** Null for the image of the app. */
+    @Nullable
+    String image;
+
+    /** The key in the environment for each name that the process receives; null if it receives all. */
+    @Nullable
+    Map<String, String> secrets;
 
     ProcessDraft(String name) {
         this.name = name;
     }
 
-    String render() {
+    String render(Optional<List<String>> secretSelection) {
         String table = "processes." + name;
         StringBuilder out = new StringBuilder(settings.render("[" + table + "]"))
                 .append(vars.render("[" + table + ".vars]"))
@@ -32,12 +45,14 @@ final class ProcessDraft {
         }
         out.append(restart.render("[" + table + ".restart]"));
         ports.forEach(port -> out.append(new TomlTable().set("internal", port).render("[[" + table + ".ports]]")));
-        if (health.isEmpty() && !ports.isEmpty()) {
-            health.set("port", ports.iterator().next());
-        }
-        out.append(health.render("[" + table + ".health]"));
+        TomlTable check = health.isEmpty() && !ports.isEmpty() ? new TomlTable().set("port", ports.getFirst()) : health;
+        out.append(check.render("[" + table + ".health]"));
         mounts.forEach(mount -> out.append(mount.render("[[" + table + ".mounts]]")));
-        return out.append(new TomlTable().set("env", true).render("[" + table + ".secrets]"))
+        files.forEach(file -> out.append(file.render("[[" + table + ".files]]")));
+        TomlTable delivery =
+                new TomlTable().set("env", true).set("files", Optional.of(true).filter(_ -> secretFiles));
+        secretSelection.ifPresent(names -> delivery.setList("only", names));
+        return out.append(delivery.render("[" + table + ".secrets]"))
                 .append(stop.render("[" + table + ".stop]"))
                 .toString();
     }

@@ -5,9 +5,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +68,24 @@ final class Section {
         return text(key).stream().toList();
     }
 
+    /** Returns the entries of a list, which the caller converts or reports. */
+    List<?> items(String key) {
+        if (values.get(key) instanceof List<?> items) {
+            use(key);
+            return items.stream().filter(Objects::nonNull).toList();
+        }
+        return List.of();
+    }
+
+    /** Returns why the value, or an entry of its list, cannot be used. */
+    Optional<Withheld> withheld(String key) {
+        Object value = values.get(key);
+        Stream<?> parts = value instanceof List<?> list ? list.stream() : Stream.ofNullable(value);
+        return parts.filter(Withheld.class::isInstance)
+                .map(Withheld.class::cast)
+                .findFirst();
+    }
+
     /** Returns the table, which is empty if the key is missing. */
     Section table(String key) {
         List<Section> tables = tables(key);
@@ -87,16 +108,14 @@ final class Section {
         });
     }
 
-    /** Returns the paths of all keys that were not used, in file order. */
-    List<String> unused() {
-        List<String> paths = new ArrayList<>();
+    /** Reports each key that was not used, in file order, with its path and the reason if its value is withheld. */
+    void forEachUnused(BiConsumer<String, Optional<Withheld>> report) {
         for (String key : values.keySet()) {
             if (!used.contains(key)) {
-                paths.add(path(key));
+                report.accept(path(key), withheld(key));
             }
-            children.getOrDefault(key, List.of()).forEach(child -> paths.addAll(child.unused()));
+            children.getOrDefault(key, List.of()).forEach(child -> child.forEachUnused(report));
         }
-        return paths;
     }
 
     /** Marks the whole table as used, because the caller reports it as one item. */

@@ -14,18 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.nodes.Node;
-import org.snakeyaml.engine.v2.nodes.ScalarNode;
-import org.snakeyaml.engine.v2.nodes.Tag;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Finds, parses and converts the configuration file of another platform. */
 public final class SourceFile {
-    static final String IGNORE_HINT = "correct the file, or ignore it: vt launch --starter web";
+    private static final String IGNORE_HINT = "correct the file, or ignore it: vt launch --starter web";
     private static final List<String> NAMES =
             List.of("fly.toml", "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml");
 
@@ -44,19 +36,26 @@ public final class SourceFile {
     }
 
     /**
-     * @param name the file's name in messages and suggested commands
-     * @param service the main service of a Compose file, or null to choose one
-     * @param httpPort the HTTP port of that service, or null to recognize it
+     * The choices that apply to a Compose file.
+     *
+     * @param directory the directory of the manifest
+     * @param service the only service to convert, with those that share its image; null for all
+     * @param port the HTTP port, or null to recognize it
      */
-    public static Conversion convert(Path file, String name, @Nullable String service, @Nullable Integer httpPort)
-            throws IOException {
-        String text = InputFiles.text(file);
-        Object document = isFly(file) ? toml(name, text) : yaml(name, text);
-        if (!(document instanceof Map<?, ?> map)) {
-            throw invalid(name + " does not contain a mapping");
+    public record Options(
+            Path directory,
+            @Nullable String service,
+            @Nullable Integer port,
+            ImageFacts.Source images) {}
+
+    /** @param name the file's name in messages and suggested commands */
+    public static Conversion convert(Path file, String name, Options options) throws IOException {
+        if (!isFly(file)) {
+            return ComposeConverter.convert(file, name, options);
         }
-        Section root = new Section("", map);
-        return isFly(file) ? FlyConverter.convert(root) : ComposeConverter.convert(root, name, service, httpPort);
+        Conversion conversion = FlyConverter.convert(new Section("", (Map<?, ?>) toml(name, InputFiles.text(file))));
+        conversion.sources.add(name);
+        return conversion;
     }
 
     private static Object toml(String name, String text) {
@@ -85,28 +84,7 @@ public final class SourceFile {
         };
     }
 
-    private static @Nullable Object yaml(String name, String text) {
-        try {
-            LoadSettings settings = LoadSettings.builder()
-                    .setSchema(new CoreSchema())
-                    // Numbers keep their spelling: a version 1.10 must not become 1.1.
-                    .setTagConstructors(Map.of(Tag.INT, SourceFile::spelling, Tag.FLOAT, SourceFile::spelling))
-                    .build();
-            return new Load(settings).loadFromString(text);
-        } catch (MarkedYamlEngineException e) {
-            // The exception's own message quotes the file, which may contain passwords.
-            throw invalid(name
-                    + e.getProblemMark().map(mark -> ":" + (mark.getLine() + 1)).orElse("") + ": " + e.getProblem());
-        } catch (YamlEngineException | StackOverflowError e) {
-            throw invalid(name + " is not valid YAML");
-        }
-    }
-
-    private static Object spelling(Node number) {
-        return number instanceof ScalarNode scalar ? scalar.getValue() : "";
-    }
-
-    private static CliException invalid(String message) {
+    static CliException invalid(String message) {
         return new CliException(CliError.usage("invalid_argument", message, IGNORE_HINT));
     }
 }

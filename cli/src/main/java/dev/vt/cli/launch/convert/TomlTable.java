@@ -5,10 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The keys of one table of the manifest, in the order in which they were set. */
 final class TomlTable {
+    /** What a multi-line literal string cannot hold. */
+    private static final Pattern NOT_VERBATIM = Pattern.compile("'''|'\\z|[\\p{Cntrl}&&[^\\n\\t]]");
+
     private final Map<String, Object> values = new LinkedHashMap<>();
 
     /** @param value a string, number, boolean or list of strings; an empty list or Optional sets nothing */
@@ -19,6 +24,16 @@ final class TomlTable {
             values.put(key, value);
         }
         return this;
+    }
+
+    /** Sets a list, even an empty one. */
+    void setList(String key, List<String> items) {
+        values.put(key, items);
+    }
+
+    @Nullable
+    Object get(String key) {
+        return values.get(key);
     }
 
     boolean isEmpty() {
@@ -37,6 +52,8 @@ final class TomlTable {
 
     private static String literal(Object value) {
         return switch (value) {
+            case String text
+            when text.contains("\n") && !NOT_VERBATIM.matcher(text).find() -> "'''\n" + text + "'''";
             // Apart from DEL, a JSON string is also a TOML string.
             case String text -> JsonWriter.line(text).replace("\u007f", "\\u007f");
             case List<?> list -> list.stream().map(TomlTable::literal).collect(Collectors.joining(", ", "[", "]"));

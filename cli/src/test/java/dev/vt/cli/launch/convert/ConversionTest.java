@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,10 +32,10 @@ class ConversionTest {
     })
     void aSampleBecomesAValidManifestAndAListOfWhatWasSkipped(String file, String service, String name)
             throws IOException {
-        Conversion conversion = SourceFile.convert(SAMPLES.resolve(file), file, service, null);
+        Conversion conversion = convert(SAMPLES.resolve(file), service);
         String manifest = manifest(conversion);
         String result = manifest + "\n-- skipped\n" + String.join("\n", conversion.skipped()) + "\n-- secrets "
-                + conversion.secrets() + " " + conversion.envFiles() + "\n";
+                + conversion.secretValues().keySet() + ", to set " + conversion.missingSecrets() + "\n";
         Path expected = SAMPLES.resolve(name + ".expected.txt");
         if (Boolean.getBoolean("vt.golden.write")) {
             Files.writeString(expected, result);
@@ -49,8 +50,7 @@ class ConversionTest {
     void aFileFromWindowsGivesTheSameManifest(String file) throws IOException {
         String text = "\uFEFF" + Files.readString(SAMPLES.resolve(file)).replace("\n", "\r\n");
 
-        assertThat(manifest(convert(file, text)))
-                .isEqualTo(manifest(SourceFile.convert(SAMPLES.resolve(file), file, null, null)));
+        assertThat(manifest(convert(file, text))).isEqualTo(manifest(convert(SAMPLES.resolve(file), null)));
     }
 
     @Test
@@ -70,7 +70,14 @@ class ConversionTest {
     }
 
     private Conversion convert(String file, String text) throws IOException {
-        return SourceFile.convert(Files.writeString(directory.resolve(file), text), file, null, null);
+        return convert(Files.writeString(directory.resolve(file), text), null);
+    }
+
+    private static Conversion convert(Path file, @Nullable String service) throws IOException {
+        return SourceFile.convert(
+                file,
+                String.valueOf(file.getFileName()),
+                new SourceFile.Options(file.resolveSibling(""), service, null, _ -> ImageFacts.NONE));
     }
 
     private static String manifest(Conversion conversion) {

@@ -1,0 +1,137 @@
+package dev.vt.cli.launch.convert;
+
+import dev.vt.cli.core.InputFiles;
+import dev.vt.manifest.secrets.SecretBundle;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the variables, env files and secrets of Compose services. Only the variables that are certainly not secret reach the manifest. */
+final class ComposeEnvironment {
+    private final ComposeProject project;
+    private final Section secrets;
+    private final Conversion out;
+    private final List<String> values = new ArrayList<>();
+
+    /** @param secrets the top-level table */
+    ComposeEnvironment(ComposeProject project, Section secrets, Conversion out) {
+        this.project = project;
+        this.secrets = secrets;
+        this.out = out;
+        secrets.useAll();
+    }
+
+    void convert(Section service, ProcessDraft process) throws IOException {
+        process.secrets = new LinkedHashMap<>();
+        Section table = service.table("environment");
+        table.useAll();
+        Map<String, String> fromFiles = envFiles(service);
+        table.keys().forEach(fromFiles::remove);
+        fromFiles.forEach((name, value) -> secret(service.path("env_file"), process, name, value));
+        List<String> optional = new ArrayList<>();
+        for (String name : table.keys()) {
+            Object value = table.peek(name);
+            if (value != null) {
+                variable(table.path(name), process, name, value);
+            } else if (project.variables().containsKey(name)) {
+                variable(
+                        table.path(name), process, name, Interpolation.resolve("${" + name + "}", project.variables()));
+            } else {
+                optional.add(name);
+            }
+        }
+        if (!optional.isEmpty()) {
+            out.skip(
+                    service.path("environment"),
+                    "these are unset, because .env lacks them and the shell is not read: "
+                            + String.join(", ", optional));
+        }
+        for (Object entry : service.items("secrets")) {
+            secretFile(service.path("secrets"), process, entry);
+        }
+    }
+
+    /** Whether a variable or secret of any service contains this hostname. */
+    boolean mentions(String hostname) {
+        Pattern word = Pattern.compile("(?<![\\w.-])" + Pattern.quote(hostname) + "(?![\\w.-])");
+        return values.stream().anyMatch(value -> word.matcher(value).find());
+    }
+
+    private Map<String, String> envFiles(Section service) throws IOException {
+        Map<String, String> variables = new LinkedHashMap<>();
+        for (Object entry : service.items("env_file")) {
+            Map<?, ?> file = entry instanceof Map<?, ?> map ? map : Map.of("path", entry);
+            String path = String.valueOf(file.get("path"));
+            Optional<Map<String, String>> found = project.envFile(path);
+            found.ifPresent(variables::putAll);
+            if (found.isEmpty() && !"false".equals(String.valueOf(file.get("required")))) {
+                out.skip(
+                        service.path("env_file"),
+                        project.shown(path)
+                                + " does not exist, so its variables are missing; create it, delete vt.toml and launch again");
+            }
+        }
+        return variables;
+    }
+
+    private void variable(String path, ProcessDraft process, String name, Object value) {
+        if (value instanceof Withheld.Unresolved unresolved) {
+            out.secrets
+                    .deliver(process, name, null)
+                    .ifPresentOrElse(
+                            key -> out.skip(
+                                    path,
+                                    unresolved.reason() + ", so the process lacks it until you set the secret " + key),
+                            () -> out.skip(path, "the name is not valid"));
+            return;
+        }
+        String text = value instanceof Withheld.Credential credential ? credential.value() : String.valueOf(value);
+        if (value instanceof Withheld || Conversion.isCredential(name, text)) {
+            secret(path, process, name, text);
+        } else {
+            values.add(text);
+            out.variable(process.vars, path, name, text);
+        }
+    }
+
+    private void secret(String path, ProcessDraft process, String name, String value) {
+        values.add(value);
+        deliver(path, process, name, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void deliver(String path, ProcessDraft process, String name, byte @Nullable [] value) {
+        if (out.secrets.deliver(process, name, value).isEmpty()) {
+            out.skip(path, name + " is not a valid name for a secret, so the process lacks it");
+        }
+    }
+
+    private void secretFile(String path, ProcessDraft process, Object entry) throws IOException {
+        Map<?, ?> use = entry instanceof Map<?, ?> map ? map : Map.of("source", entry);
+        String source = String.valueOf(use.get("source"));
+        String name = Objects.toString(use.get("target"), source).replaceFirst("^/run/secrets/", "");
+        Map<?, ?> declared = secrets.peek(source) instanceof Map<?, ?> map ? map : Map.of();
+        byte[] value = null;
+        Object file = declared.get("file") instanceof Withheld.Credential named ? named.value() : declared.get("file");
+        if (file instanceof String relative && Files.isRegularFile(project.path(relative))) {
+            value = InputFiles.bytes(project.path(relative), SecretBundle.MAX_VALUE_BYTES);
+        } else if (declared.get("environment") instanceof String variable
+                && project.variables().get(variable) instanceof String text) {
+            value = text.getBytes(StandardCharsets.UTF_8);
+        } else {
+            out.skip(
+                    path,
+                    "the value of " + source + " was not found, so /run/secrets/" + name
+                            + " is missing until you set it");
+        }
+        process.secretFiles = true;
+        deliver(path, process, name, value);
+    }
+}

@@ -1,0 +1,40 @@
+package dev.vt.cli.launch.convert;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Recognizes what may be a credential. A false match only turns a variable into a secret, so the patterns are broad. */
+final class Credentials {
+    private static final Pattern NAME = Pattern.compile(
+            "(?i)PASS(?:WORD|WD|PHRASE|[_.-]|$)|PWD|SECRET|TOKEN|KEYS?(?:[_.-]|$)|SALT|PEPPER|CREDENTIAL|DSN|AUTH$|PRIVATE|LICEN[CS]E|WEBHOOK|_PW$");
+    private static final Pattern NO_CREDENTIAL = Pattern.compile("(?i)|true|false|yes|no|on|off");
+
+    /** A password in a URL or a DSN of Go, a password in a connection string, a password hash, and a random string. */
+    private static final Pattern VALUE = Pattern.compile(
+            "://[^/@\\s:]*:[^@\\s]+@|:[^@\\s]+@tcp\\(|(?i:(?:pass(?:word|wd)?|pwd|secret|token|key)[\"']?\\s*[=:]\\s*[\"']?[^\\s$\"'])|\\$(?:2[aby]|argon2\\w*|apr1)\\$"
+                    + "|^(?=[^0-9]*[0-9])[A-Za-z0-9+=_-]{32,}$");
+
+    /** An option with a literal value, or the password of a MySQL or Redis client. */
+    private static final Pattern OPTION = Pattern.compile(
+            "(?i:(?:pass(?:word|wd)?|secret|token|key|auth) +[\"']?[^\\s$\"'/-])|(?:mysql|mariadb)\\w* (?:.* )?-p[\"']?[^\\s$\"']|redis-cli (?:.* )?-a +[\"']?[^\\s$\"']");
+
+    private Credentials() {}
+
+    static boolean inVariable(String name, String value) {
+        return NAME.matcher(name).find() && !NO_CREDENTIAL.matcher(value).matches()
+                || VALUE.matcher(value).find();
+    }
+
+    static boolean inCommand(List<String> words) {
+        return OPTION.matcher(String.join(" ", words)).find()
+                || words.stream().anyMatch(word -> VALUE.matcher(word).find());
+    }
+
+    /** The directives of nginx that end in {@code _pass} name a server. */
+    static boolean inFile(String text) {
+        return text.lines()
+                .map(line -> line.replaceAll(
+                        "\\b(?:proxy|fastcgi|uwsgi|scgi|grpc)_pass\\b|\\b(?:PRIMARY|FOREIGN|UNIQUE) KEY\\b", ""))
+                .anyMatch(line -> inCommand(List.of(line.strip())));
+    }
+}

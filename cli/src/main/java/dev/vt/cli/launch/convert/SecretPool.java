@@ -1,0 +1,68 @@
+package dev.vt.cli.launch.convert;
+
+import dev.vt.manifest.secrets.SecretBundle;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The secrets of the new environment. Its processes share one set, so a name with two values gets the second process as a prefix. */
+final class SecretPool {
+    /** Empty for a value that the user must set. */
+    private final Map<String, Optional<byte[]>> values = new LinkedHashMap<>();
+
+    /**
+     * Delivers a secret to a process under a name, and returns its key in the environment. Empty if the name is not valid.
+     *
+     * @param value null if it is not known
+     */
+    Optional<String> deliver(ProcessDraft process, String name, byte @Nullable [] value) {
+        String key = name;
+        while (values.containsKey(key) && !Arrays.equals(values.get(key).orElse(null), value)) {
+            key = process.name.toUpperCase(Locale.ROOT).replace('-', '_') + "_" + key;
+        }
+        if (!SecretBundle.KEY.matcher(name).matches()
+                || !SecretBundle.KEY.matcher(key).matches()) {
+            return Optional.empty();
+        }
+        values.put(key, Optional.ofNullable(value));
+        Objects.requireNonNull(process.secrets).put(name, key);
+        return Optional.of(key);
+    }
+
+    /** Records a secret that the user must set, for all processes. */
+    void require(String name) {
+        if (SecretBundle.KEY.matcher(name).matches()) {
+            values.putIfAbsent(name, Optional.empty());
+        }
+    }
+
+    Map<String, byte[]> known() {
+        Map<String, byte[]> known = new LinkedHashMap<>();
+        values.forEach((key, value) -> value.ifPresent(bytes -> known.put(key, bytes)));
+        return known;
+    }
+
+    List<String> unknown() {
+        return values.entrySet().stream()
+                .filter(entry -> entry.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the value of {@code secrets.only}; empty if the process receives all secrets under their own names. */
+    Optional<List<String>> selection(ProcessDraft process) {
+        if (process.secrets == null || process.secrets.keySet().equals(values.keySet())) {
+            return Optional.empty();
+        }
+        return Optional.of(process.secrets.entrySet().stream()
+                .map(entry -> entry.getKey().equals(entry.getValue())
+                        ? entry.getKey()
+                        : entry.getKey() + "=" + entry.getValue())
+                .toList());
+    }
+}

@@ -1,0 +1,282 @@
+package dev.vt.cli.launch.convert;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.vt.cli.error.CliException;
+import dev.vt.manifest.EffectiveManifest;
+import dev.vt.manifest.ManifestResult;
+import dev.vt.manifest.Manifests;
+import dev.vt.manifest.ProcessSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ComposeConversionTest {
+    @TempDir
+    Path directory;
+
+    private final Map<String, ImageFacts> images = new HashMap<>();
+
+    private record Result(Conversion conversion, String text, EffectiveManifest manifest) {
+        ProcessSpec process(String name) {
+            return manifest.process(name).orElseThrow();
+        }
+
+        String skipped() {
+            return String.join("\n", conversion.skipped());
+        }
+
+        String secret(String name) {
+            return new String(conversion.secretValues().get(name), UTF_8);
+        }
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(directory.resolve(name), text);
+    }
+
+    private Result convert(String yaml) throws IOException {
+        write("compose.yaml", yaml);
+        Conversion conversion = SourceFile.convert(
+                directory.resolve("compose.yaml"),
+                "compose.yaml",
+                new SourceFile.Options(
+                        directory, null, null, reference -> images.getOrDefault(reference, ImageFacts.NONE)));
+        String text = conversion.manifest("app", "default", conversion.image().orElse(null), "app.example.com");
+        ManifestResult read = Manifests.read(text.getBytes(UTF_8));
+        assertThat(read).as(text).isInstanceOf(ManifestResult.Valid.class);
+        return new Result(
+                conversion, text, ((ManifestResult.Valid) read).manifest().effective("prod"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "$SET/x,a/x",
+        "${SET}b,ab",
+        "$$SET,$SET",
+        "${EMPTY:-d},d",
+        "${EMPTY-d},''",
+        "${UNSET-d},d",
+        "${UNSET:-${SET}-x},a-x",
+        "${SET:-${UNSET}},a",
+        "${SET:+r},r",
+        "${EMPTY:+r},''",
+        "${EMPTY+r},r",
+        "${SET:?no},a",
+        "5$,5$",
+        "${EMPTY:?no},${EMPTY}",
+        "x${UNSET},${UNSET}"
+    })
+    void variablesFollowTheRulesOfCompose(String value, String expected) {
+        assertThat(Interpolation.resolve(value, Map.of("SET", "a", "EMPTY", "")))
+                .hasToString(expected);
+    }
+
+    @Test
+    void aStackBecomesOneAppWithAStartOrder() throws IOException {
+        write(".env", "VERSION=1.4.2\n");
+        images.put("postgres:17", new ImageFacts(List.of(5432), List.of("/var/lib/postgresql/data")));
+        images.put("flows:1.4.2", new ImageFacts(List.of(5678), List.of()));
+
+        Result result = convert("""
+                services:
+                  db: {image: "postgres:17"}
+                  migrate: {image: "flows:${VERSION:-latest}", command: migrate, depends_on: [db]}
+                  flows:
+                    image: flows:${VERSION:-latest}
+                    depends_on: {migrate: {condition: service_completed_successfully}}
+                  tool: {build: ./tool, profiles: [debug]}
+                """);
+
+        assertThat(result.conversion.image()).contains("flows:1.4.2");
+        assertThat(result.manifest.processes()).containsOnlyKeys("db", "flows", "migrate");
+        assertThat(result.process("db").image()).isEqualTo("postgres:17");
+        assertThat(result.process("db").mounts())
+                .extracting(ProcessSpec.Mount::path)
+                .containsExactly("/var/lib/postgresql/data");
+        assertThat(result.process("migrate").restart().policy()).isEqualTo("never");
+        assertThat(result.process("migrate").ports()).isEmpty();
+        assertThat(result.process("flows").dependsOn()).containsExactly("migrate");
+        assertThat(result.text).contains("[[routes]]\nprocess = \"flows\"\nport = 5678\n");
+        assertThat(result.skipped()).contains("services.tool: it does not run");
+    }
+
+    @Test
+    void theOverrideFileAndExtendsAreMerged() throws IOException {
+        write(
+                "common.yaml",
+                "services:\n  base: {image: 'shop:1', environment: [A=base, B=base, C=base], user: root}\n");
+        write("compose.override.yaml", """
+                services:
+                  web:
+                    environment: [C=override]
+                    command: [c]
+                    ports: !override ["80:3000"]
+                    working_dir: !reset null
+                """);
+
+        ProcessSpec web = convert("""
+                services:
+                  web:
+                    extends: {file: common.yaml, service: base}
+                    environment: {B: own}
+                    command: [a, b]
+                    ports: ["8080:8080"]
+                    working_dir: /srv
+                """).process("web");
+
+        assertThat(web.vars()).isEqualTo(Map.of("A", "base", "B", "own", "C", "override"));
+        assertThat(web.args()).containsExactly("c");
+        assertThat(web.ports()).extracting(ProcessSpec.Port::internal).containsExactly(3000);
+        assertThat(web.workdir()).isNull();
+        assertThat(web.user()).isEqualTo("root");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "environment: [DB_PASS=canary]", "environment: [APP_KEY=canary]",
+                        "environment: [database__connection__password=canary]",
+                "environment: ['URL=redis://:canary@cache']", "environment: ['DB=Server=db;Password=canary']",
+                        "environment: ['DB=root:canary@tcp(db)/shop']",
+                "environment: ['LOGIN=admin/${ADMIN_PASSWORD}']", "environment: ['LOGIN=${OTHER_TOKEN:-canary}']",
+                        "env_file: .env",
+                "command: redis-server --requirepass canary", "command: [serve, --api-token=canary]",
+                        "command: [serve, '${ADMIN_PASSWORD}']",
+                "entrypoint: sh -c 'mysql -h db -pcanary'", "user: '${ADMIN_PASSWORD}'",
+                        "volumes: ['${ADMIN_PASSWORD}:/data']"
+            })
+    void aCredentialReachesNeitherTheManifestNorAMessage(String setting) throws IOException {
+        write(".env", "ADMIN_PASSWORD=canary\n");
+
+        Result result = convert("services:\n  web:\n    image: shop:1\n    " + setting + "\n");
+
+        assertThat(result.text + result.skipped()).doesNotContain("canary");
+        if (setting.startsWith("env")) {
+            assertThat(result.conversion.secretValues().values())
+                    .singleElement()
+                    .matches(value -> new String(value, UTF_8).contains("canary"));
+        } else {
+            assertThat(result.skipped()).contains("services.web." + setting.replaceFirst(":.*", ": "));
+        }
+    }
+
+    @Test
+    void eachProcessReceivesOnlyItsOwnSecrets() throws IOException {
+        write("root.txt", "from a file");
+
+        Result result = convert("""
+                services:
+                  web: {image: "shop:1", environment: {PASSWORD: one, API_TOKEN: $TOKEN, OPTIONAL: null}}
+                  db: {image: "mysql:8", environment: {PASSWORD: two}, secrets: [db-root]}
+                  cache: {image: "redis:7"}
+                secrets:
+                  db-root: {file: root.txt}
+                """);
+
+        assertThat(result.process("web").secretsOnly())
+                .isEqualTo(Map.of("PASSWORD", "PASSWORD", "API_TOKEN", "API_TOKEN"));
+        assertThat(result.process("db").secretsOnly())
+                .isEqualTo(Map.of("PASSWORD", "DB_PASSWORD", "db-root", "db-root"));
+        assertThat(result.process("db").secretsFiles()).isTrue();
+        assertThat(result.process("cache").secretsOnly()).isEmpty();
+        assertThat(List.of(result.secret("PASSWORD"), result.secret("DB_PASSWORD"), result.secret("db-root")))
+                .containsExactly("one", "two", "from a file");
+        assertThat(result.conversion.missingSecrets()).containsExactly("API_TOKEN");
+    }
+
+    @Test
+    void onlyABindMountOfDataBecomesAVolume() throws IOException {
+        Files.createDirectory(directory.resolve("src"));
+        write("src/app.js", "");
+
+        Result result = convert("""
+                services:
+                  web:
+                    build: .
+                    volumes: ["./src:/app", "./data:/data", "./app.conf:/opt/app.conf", "/var/run/docker.sock:/var/run/docker.sock"]
+                """);
+
+        assertThat(result.process("web").mounts())
+                .extracting(ProcessSpec.Mount::path)
+                .containsExactly("/data");
+        assertThat(result.skipped()).contains("./src is not mounted", "./app.conf is not mounted", "no Docker socket");
+    }
+
+    @Test
+    void configurationFilesAreCopiedUnlessTheyHoldACredential() throws IOException {
+        String nginx = "server {\n\tlocation / { proxy_pass http://web:8080; return 200 'a\\n'; }\n}\n";
+        write("nginx.conf", nginx);
+        write("redis.conf", "requirepass canary\n");
+        Files.createDirectory(directory.resolve("init"));
+        write("init/1.sql", "SELECT '''a';\r\n");
+
+        Result result = convert("""
+                services:
+                  proxy:
+                    image: nginx:1
+                    volumes: ["./nginx.conf:/etc/nginx/nginx.conf:ro", "./redis.conf:/etc/redis.conf", "./init:/docker-entrypoint-initdb.d", "/etc/passwd:/etc/passwd"]
+                """);
+
+        assertThat(result.process("proxy").files())
+                .containsExactly(
+                        new ProcessSpec.File("/etc/nginx/nginx.conf", nginx, false),
+                        new ProcessSpec.File("/docker-entrypoint-initdb.d/1.sql", "SELECT '''a';\r\n", false));
+        assertThat(result.skipped())
+                .contains(
+                        "./redis.conf was not copied: it may contain a credential",
+                        "/etc/passwd was not copied: it is outside");
+    }
+
+    @Test
+    void theRouteReplacesTraefik() throws IOException {
+        Result result = convert("""
+                services:
+                  proxy: {image: "traefik:v3", ports: ["80:80"], volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]}
+                  flows: {image: "flows:1", ports: ["127.0.0.1:5678:5678"], labels: ["traefik.http.routers.flows.tls=true"]}
+                """);
+
+        assertThat(result.manifest.processes()).containsOnlyKeys("flows");
+        assertThat(result.text).contains("[[routes]]\nprocess = \"flows\"\nport = 5678\n");
+    }
+
+    @Test
+    void aNameThatNoLongerResolvesIsReported() throws IOException {
+        Result result = convert("""
+                services:
+                  web: {image: "shop:1", environment: {DB_HOST: shop_postgres}}
+                  db: {image: "postgres:17", container_name: shop_postgres}
+                """);
+
+        assertThat(result.skipped()).contains("the name shop_postgres does not resolve; use db");
+    }
+
+    @Test
+    void anImageWithAnUnsetVariableIsRefused() {
+        assertThatThrownBy(() -> convert("services:\n  web: {image: 'shop:${TAG}'}\n"))
+                .isInstanceOf(CliException.class)
+                .hasMessageContaining("the variable TAG is not set in .env");
+    }
+
+    @Test
+    void aliasesCannotExpandWithoutLimit() {
+        StringBuilder yaml = new StringBuilder("x-0: &a0 [a, b]\n");
+        for (int i = 1; i < 40; i++) {
+            yaml.append("x-%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
+        }
+
+        assertThatThrownBy(() -> convert(yaml.toString()))
+                .isInstanceOf(CliException.class)
+                .hasMessageContaining("too large");
+    }
+}
