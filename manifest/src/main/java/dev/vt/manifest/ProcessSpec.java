@@ -82,6 +82,14 @@ public record ProcessSpec(
         files = List.copyOf(files);
     }
 
+    /**
+     * Whether its instances keep running through a deploy that changes neither their image nor their settings. A
+     * dependent process does not: it may have resolved the addresses of instances that the deploy replaces.
+     */
+    public boolean outlivesRelease() {
+        return image != null && dependsOn.isEmpty();
+    }
+
     @JsonNaming(SnakeCaseStrategy.class)
     public record Prestart(List<String> argv, int timeoutSeconds) {
         public Prestart {

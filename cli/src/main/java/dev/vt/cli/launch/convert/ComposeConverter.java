@@ -154,6 +154,7 @@ final class ComposeConverter {
                         Comparator.comparing(
                                         (String name) -> services.table(name).peek("build") == null)
                                 .thenComparing(name -> ComposePorts.isBacking(services.table(name)))
+                                .thenComparing(name -> ComposePorts.isProxy(services.table(name)))
                                 .thenComparing(
                                         name -> condition(services.keys(), name, "service_completed_successfully"))
                                 .thenComparingInt(name -> ComposePorts.web(services.table(name))

@@ -65,6 +65,11 @@ final class ComposePorts {
         return String.valueOf(service.peek("labels")).contains("traefik.http.routers.");
     }
 
+    static boolean isProxy(Section service) {
+        return String.valueOf(service.peek("image"))
+                .matches("(.*/)?(nginx|nginx-unprivileged|caddy|haproxy|httpd)([:@].*)?");
+    }
+
     static boolean isBacking(Section service) {
         return service.peek("build") == null
                 && BACKING.matcher(String.valueOf(service.peek("image"))).matches();

@@ -239,6 +239,18 @@ class ComposeConversionTest {
     }
 
     @Test
+    void aProxyGetsTheRouteButDoesNotGiveTheAppItsImage() throws IOException {
+        Result result = convert("""
+                services:
+                  proxy: {image: "nginx:1", ports: ["80:80"], depends_on: [web]}
+                  web: {image: "shop:1"}
+                """);
+
+        assertThat(result.conversion.image()).contains("shop:1");
+        assertThat(result.text).contains("[[routes]]\nprocess = \"proxy\"\nport = 80\n");
+    }
+
+    @Test
     void theRouteReplacesTraefik() throws IOException {
         Result result = convert("""
                 services:

@@ -55,9 +55,9 @@ public final class EffectiveProcess {
             this(process, imageRef, imageDigest, platforms, manifestHash, ProcessPorts.NONE);
         }
 
-        /** Returns what identifies the code of the process. With an image of its own, it outlives a release. */
+        /** Returns what identifies the code of the process. */
         public String version(String releaseId) {
-            return process.image() == null ? releaseId : imageDigest;
+            return process.outlivesRelease() ? imageDigest : releaseId;
         }
 
         Optional<PlatformDigest> platform(String arch) {

@@ -246,7 +246,8 @@ final class DeployPlanner {
 
     /** Whether the instances of a process outlive the release, given that the digest of their image stays the same. */
     private static boolean keepsRunning(ProcessSpec from, ProcessSpec to) {
-        return to.image() != null
+        return from.outlivesRelease()
+                && to.outlivesRelease()
                 && from.mounts().equals(to.mounts())
                 && Digests.ofJson(from.settings().groupDocument())
                         .equals(Digests.ofJson(to.settings().groupDocument()));

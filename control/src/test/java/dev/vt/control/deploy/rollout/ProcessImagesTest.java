@@ -88,6 +88,17 @@ class ProcessImagesTest {
     }
 
     @Test
+    void aDependentProcessIsReplacedByEveryRelease() {
+        String manifest = MANIFEST + "depends_on = [\"web\"]\n";
+        shop.deployed("one", manifest);
+        String before = specHash("db");
+
+        shop.deployed("two", manifest);
+
+        assertThat(specHash("db")).isNotEqualTo(before);
+    }
+
+    @Test
     void retentionSeesTheImageOfEveryProcess() {
         shop.released("one", MANIFEST);
 
