@@ -73,7 +73,7 @@ record RunReport(String id, String status, boolean scheduled, String createdAt, 
         Map<String, Long> counts = sites.stream().collect(Collectors.groupingBy(Site::result, Collectors.counting()));
         return sites(sites.size()) + ": "
                 + counts.entrySet().stream()
-                        .sorted(Comparator.comparing(count -> ORDER.indexOf(count.getKey())))
+                        .sorted(Comparator.comparingInt(count -> ORDER.indexOf(count.getKey())))
                         .map(count -> count.getValue() + " " + count.getKey()
                                 + (incomplete > 0 && count.getKey().equals("updated")
                                         ? " (" + incomplete + " only in part)"

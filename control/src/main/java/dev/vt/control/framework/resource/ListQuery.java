@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.mapper.RowMapper;
 import org.jdbi.v3.core.statement.Query;
@@ -115,6 +116,17 @@ public final class ListQuery {
 
     /** Runs the query. The cursor is the {@code id} of the last item. */
     public Reply page(Call call, Handle handle, RowMapper<ObjectNode> mapper) {
+        return rows(call, handle, mapper, item -> item.path("id").textValue()).reply(item -> item);
+    }
+
+    /** One page of rows, for responses that are completed after the connection is released. */
+    public record Rows<T>(List<T> items, @Nullable String nextCursor) {
+        public Reply reply(Function<T, ObjectNode> response) {
+            return Reply.page(items.stream().map(response).toList(), nextCursor);
+        }
+    }
+
+    public <T> Rows<T> rows(Call call, Handle handle, RowMapper<T> mapper, Function<T, String> id) {
         PageRequest page = call.page();
         String after = page.after();
         String sql = select + " WHERE " + where
@@ -125,11 +137,11 @@ public final class ListQuery {
             query.bind("after", after);
         }
         bindings.forEach(query::bind);
-        List<ObjectNode> rows = query.map(mapper).list();
+        List<T> rows = query.map(mapper).list();
         if (rows.size() <= page.limit()) {
-            return Reply.page(rows, null);
+            return new Rows<>(rows, null);
         }
-        List<ObjectNode> items = rows.subList(0, page.limit());
-        return Reply.page(items, page.cursorAfter(items.getLast().path("id").textValue()));
+        List<T> items = rows.subList(0, page.limit());
+        return new Rows<>(items, page.cursorAfter(id.apply(items.getLast())));
     }
 }

@@ -39,7 +39,7 @@ final class RedirectChains {
         this.rules = redirects.stream()
                 .map(Rule::of)
                 .sorted(Comparator.comparing(Rule::wildcard)
-                        .thenComparing(rule -> -rule.prefix().length()))
+                        .thenComparingInt(rule -> -rule.prefix().length()))
                 .toList();
     }
 

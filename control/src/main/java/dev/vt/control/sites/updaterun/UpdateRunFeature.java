@@ -32,8 +32,6 @@ import dev.vt.control.sites.remote.NoFields;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -132,15 +130,14 @@ public final class UpdateRunFeature extends ResourceFeature<UpdateRun, UpdateRun
     }
 
     private Reply page(Call call) {
-        List<UpdateRun> page = new ArrayList<>();
-        Reply ids = state.read(handle -> all().in(call.org()).page(call, handle, (row, _) -> {
-            page.add(UpdateRun.of(row));
-            return page.getLast().row().json();
-        }));
         // A report needs further queries, which must not wait for a connection while this one is held.
-        Iterator<UpdateRun> each = page.iterator();
-        ((Reply.Document) ids).body().path("items").forEach(item -> ((ObjectNode) item).setAll(json(each.next())));
-        return ids;
+        return state.read(handle -> all().in(call.org())
+                        .rows(
+                                call,
+                                handle,
+                                (row, _) -> UpdateRun.of(row),
+                                run -> run.row().id()))
+                .reply(this::json);
     }
 
     private Reply start(Call call) {
