@@ -75,34 +75,46 @@ class VolumeAcrossDriversTest extends NodeWithVolumes {
         crash(vm);
         assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device(A).toString())))
                 .contains("needs_recovery");
+        // The next agent may restart the planned instance as a container, which starts the conversion.
+        Original crashed = original(A);
 
         switchTo("container");
         stop(vm, present(A));
         job(
                 List.of(present(A), volume(B, UUID_A, SIZE, Desired.RESTORE)),
                 new VolumeJob("rst_1", Kind.RESTORE, B, null, REPOSITORY, "bak_1", sha256, 120));
-        assertRunsWithoutMountingTheOriginal(image, 3, B, "2000", files);
+        assertRunsWithoutMountingTheOriginal(image, 3, original(B), "2000", files);
         // The crashed VM's last transaction is only in the journals of ext4 and PostgreSQL.
-        assertRunsWithoutMountingTheOriginal(image, 4, A, "2001", files);
+        assertRunsWithoutMountingTheOriginal(image, 4, crashed, "2001", files);
+    }
+
+    /** A hard link to a volume's device from before its conversion. */
+    private record Original(String volumeId, Path link, String checksum) {}
+
+    private Original original(String volumeId) throws IOException {
+        Path link = Files.createLink(directory.resolve(volumeId), device(volumeId));
+        return new Original(volumeId, link, checksum(link));
+    }
+
+    private static String checksum(Path file) {
+        return HostCommand.run(List.of("sha256sum", file.toString()));
     }
 
     private void assertRunsWithoutMountingTheOriginal(
-            Workloads image, int number, String volumeId, String orders, String files) throws IOException {
-        Path original = Files.createLink(directory.resolve(volumeId), device(volumeId));
-        List<String> checksum = List.of("sha256sum", original.toString());
-        String before = HostCommand.run(checksum);
+            Workloads image, int number, Original original, String orders, String files) {
+        String volumeId = original.volumeId();
         Workloads container = start(image, number, present(volumeId));
         assertThat(sql(container, "select count(*) from orders")).isEqualTo(orders);
         assertThat(run(container, FILES)).isEqualTo(files);
         assertThat(HostCommand.run(
                         List.of("losetup", "--associated", device(volumeId).toString())))
                 .isNotEmpty();
-        assertThat(HostCommand.run(List.of("losetup", "--associated", original.toString())))
+        assertThat(HostCommand.run(List.of("losetup", "--associated", original.link().toString())))
                 .isEmpty();
         stop(container, present(volumeId));
-        assertThat(HostCommand.run(checksum))
+        assertThat(checksum(original.link()))
                 .as("a mount would have changed it")
-                .isEqualTo(before);
+                .isEqualTo(original.checksum());
     }
 
     /** Kills the agent first, so that it does not restart the VM. */

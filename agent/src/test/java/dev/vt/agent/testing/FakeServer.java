@@ -187,6 +187,7 @@ public final class FakeServer implements AutoCloseable {
     /** Returns each status with its run epoch, such as {@code running@1}. */
     public List<String> vmHistory(String vmId) {
         return vms.stream()
+                .distinct()
                 .filter(s -> s.getVmId().equals(vmId))
                 .map(s -> s.getStatus() + "@" + s.getRunEpoch()
                         + (s.getReasonCode().isEmpty() ? "" : "/" + s.getReasonCode()))
@@ -204,8 +205,10 @@ public final class FakeServer implements AutoCloseable {
                         .reduce((a, b) -> b));
     }
 
+    /** A report that the agent resent, with the same sequence number and time, is listed once. */
     public List<String> volumeHistory(String volumeId) {
         return volumes.stream()
+                .distinct()
                 .filter(s -> s.getVolumeId().equals(volumeId))
                 .map(s -> s.getReasonCode().isEmpty() ? s.getStatus() : s.getStatus() + "/" + s.getReasonCode())
                 .toList();
@@ -219,6 +222,7 @@ public final class FakeServer implements AutoCloseable {
 
     public List<String> history(String instanceId) {
         return statuses.stream()
+                .distinct()
                 .filter(s -> s.getInstanceId().equals(instanceId))
                 .map(s -> s.getReasonCode().isEmpty() ? s.getStatus() : s.getStatus() + "/" + s.getReasonCode())
                 .toList();
