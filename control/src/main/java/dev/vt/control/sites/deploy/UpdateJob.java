@@ -1,7 +1,5 @@
 package dev.vt.control.sites.deploy;
 
-import dev.vt.control.framework.json.Schema.OmitEmpty;
-import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.sites.backup.BackupReason;
 import dev.vt.control.sites.backup.SiteBackups;
@@ -10,7 +8,6 @@ import dev.vt.control.sites.job.JobKind;
 import dev.vt.control.sites.job.JobRun;
 import dev.vt.control.sites.release.ReleaseKind;
 import dev.vt.control.sites.release.ReleaseSource;
-import dev.vt.control.sites.release.Rollout;
 import dev.vt.control.sites.release.SiteReleases;
 import dev.vt.control.sites.remote.Failure;
 import dev.vt.control.sites.remote.HostResult;
@@ -23,37 +20,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Updates WordPress, plugins and themes, after a backup. */
-public final class UpdateJob extends JobKind<UpdateJob.Params, UpdateJob.Result> {
+public final class UpdateJob extends JobKind<UpdateJob.Params, UpdateResult> {
     /** @param runId the update run that queued the job. Its selection may name plugins and themes that this site lacks. */
     public record Params(
             String releaseId,
             UpdateRequest selection,
             @Nullable String runId) {}
 
-    @Ref("SiteOmittedUpdate")
-    public record Omitted(@Ref("SiteRunUpdate") Update update, String reason) {
-        public Omitted {
-            // PHP's name for an anonymous class contains this character, and an event cannot.
-            reason = reason.replace('\0', ' ');
-        }
-    }
-
-    /**
-     * @param reverted the updates that broke the site, and are not in the release
-     * @param skipped the updates that could not be downloaded
-     * @param rollout null if there was nothing to update
-     */
-    public record Result(
-            @OmitEmpty List<Update> updated,
-            @OmitEmpty List<Omitted> reverted,
-            @OmitEmpty List<Omitted> skipped,
-            @Nullable Rollout rollout) {}
-
     private final SiteReleases releases;
     private final SiteBackups backups;
 
     UpdateJob(SiteReleases releases, SiteBackups backups) {
-        super("env_update", Params.class, Result.class);
+        super("env_update", Params.class, UpdateResult.class);
         this.releases = releases;
         this.backups = backups;
     }
@@ -69,11 +47,11 @@ public final class UpdateJob extends JobKind<UpdateJob.Params, UpdateJob.Result>
     }
 
     @Override
-    protected Result run(JobRun run, Params params) {
+    protected UpdateResult run(JobRun run, Params params) {
         // A later attempt must record the release that an earlier one may have rolled out.
         if (params.runId() != null && run.job().attempt() == 1 && isUpToDate(run, params.selection())) {
             run.log("there is nothing to update");
-            return new Result(List.of(), List.of(), List.of(), null);
+            return new UpdateResult(List.of(), List.of(), List.of(), null);
         }
         backups.take(run, run.env(), BackupReason.UPDATE);
         run.allowForDataOf(run.env());
@@ -92,16 +70,16 @@ public final class UpdateJob extends JobKind<UpdateJob.Params, UpdateJob.Result>
     }
 
     @Override
-    protected void succeeded(Draft draft, Job job, Params params, Result result) {
+    protected void succeeded(Draft draft, Job job, Params params, UpdateResult result) {
         record(draft, job, result);
     }
 
     @Override
     protected void failed(Draft draft, Job job, Params params, Failure failure, HostResult reported) {
-        record(draft, job, reported.as(Result.class));
+        record(draft, job, reported.as(UpdateResult.class));
     }
 
-    private void record(Draft draft, Job job, Result result) {
+    private void record(Draft draft, Job job, UpdateResult result) {
         Stream<String> reverted = result.reverted().stream()
                 .map(omitted -> "reverted " + omitted.update().name());
         String description = Stream.concat(reverted, result.updated().stream().map(Update::describe))

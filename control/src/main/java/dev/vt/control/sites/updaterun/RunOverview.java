@@ -7,6 +7,7 @@ import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.overview.RunningOperation;
 import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.sites.deploy.UpdateJob;
+import dev.vt.control.sites.deploy.UpdateResult;
 import dev.vt.control.sites.env.SiteEnv;
 import dev.vt.control.sites.env.SiteEnvs;
 import dev.vt.control.sites.inventory.Inventories;
@@ -66,7 +67,7 @@ record RunOverview(UpdateRuns runs, SiteEnvs envs, Jobs jobs, UpdateJob updateJo
     }
 
     /** An update stays a problem until the site has another version of the component, or none. */
-    private Stream<ActiveProblem> omitted(UpdateRun run, SiteEnv env, String verb, List<UpdateJob.Omitted> updates) {
+    private Stream<ActiveProblem> omitted(UpdateRun run, SiteEnv env, String verb, List<UpdateResult.Omitted> updates) {
         return updates.stream()
                 .filter(omitted ->
                         !inventories.hasChanged(env, omitted.update(), run.row().createdAt()))

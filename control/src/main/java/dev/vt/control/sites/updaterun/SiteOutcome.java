@@ -7,8 +7,8 @@ import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.sites.deploy.Update;
-import dev.vt.control.sites.deploy.UpdateJob;
-import dev.vt.control.sites.deploy.UpdateJob.Omitted;
+import dev.vt.control.sites.deploy.UpdateResult;
+import dev.vt.control.sites.deploy.UpdateResult.Omitted;
 import dev.vt.control.sites.job.Job;
 import dev.vt.control.sites.job.JobStatus;
 import dev.vt.control.sites.remote.Failure;
@@ -77,7 +77,7 @@ record SiteOutcome(
                             "the job succeeded, but its result is too large to store and may include reverted updates",
                             "vt sites jobs logs " + job.id()));
         }
-        UpdateJob.Result result = RecordJson.read(json, UpdateJob.Result.class);
+        UpdateResult result = RecordJson.read(json, UpdateResult.class);
         if (error == null) {
             return new SiteOutcome(
                     envId, statusOf(result), job.id(), result.updated(), result.reverted(), result.skipped(), null);
@@ -90,15 +90,14 @@ record SiteOutcome(
                         result.reverted().stream(),
                         result.updated().stream().map(update -> new Omitted(update, reason)))
                 .toList();
-        boolean fits =
-                Json.bytes(RecordJson.write(new UpdateJob.Result(List.of(), undone, result.skipped(), null))).length
-                        < 48 * 1024;
+        boolean fits = Json.bytes(RecordJson.write(new UpdateResult(List.of(), undone, result.skipped(), null))).length
+                < 48 * 1024;
         return error.code().equals("release_unhealthy") && !undone.isEmpty() && fits
                 ? new SiteOutcome(envId, Status.REVERTED, job.id(), List.of(), undone, result.skipped(), null)
                 : of(envId, Status.FAILED, job.id(), error);
     }
 
-    private static Status statusOf(UpdateJob.Result result) {
+    private static Status statusOf(UpdateResult result) {
         if (!result.reverted().isEmpty()) {
             return Status.REVERTED;
         }

@@ -157,7 +157,7 @@ class SiteDeployTest {
     void anUpdateTakesABackupAndNamesWhatItReverted() {
         assertThat(client.post(env + "/update", EMPTY).code()).isEqualTo("invalid_argument");
         Update akismet = new Update(Update.Kind.PLUGIN, "akismet", "5.0", "5.3");
-        UpdateJob.Omitted gallery = new UpdateJob.Omitted(
+        UpdateResult.Omitted gallery = new UpdateResult.Omitted(
                 new Update(Update.Kind.PLUGIN, "gallery", "1", "2"), "home page: HTTP status 500");
         hosts.onQuery("updates", request -> RecordJson.write(new SiteDeployFeature.AvailableUpdates(List.of(akismet))));
         assertThat(sites.get(env + "/updates").at("/items/0/new_version").asText())
@@ -167,7 +167,7 @@ class SiteDeployTest {
         rollsOut(
                 "env_update",
                 Rollout.Verdict.LIVE,
-                RecordJson.write(new UpdateJob.Result(List.of(akismet), List.of(gallery), List.of(), null)));
+                RecordJson.write(new UpdateResult(List.of(akismet), List.of(gallery), List.of(), null)));
         sites.succeed(client.post(env + "/update", Json.object().put("all", true)));
 
         assertThat(release(current()).at("/source/description").asText())

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.sites.deploy.Update;
-import dev.vt.control.sites.deploy.UpdateJob;
-import dev.vt.control.sites.deploy.UpdateJob.Omitted;
+import dev.vt.control.sites.deploy.UpdateResult;
+import dev.vt.control.sites.deploy.UpdateResult.Omitted;
 import dev.vt.control.sites.remote.Failure;
 import dev.vt.control.sites.remote.HostException;
 import dev.vt.control.sites.remote.HostResult;
@@ -102,7 +102,7 @@ class UpdateRunTest {
     }
 
     private static ObjectNode result(List<Update> updated, List<Omitted> reverted, List<Omitted> skipped) {
-        return RecordJson.write(new UpdateJob.Result(updated, reverted, skipped, null));
+        return RecordJson.write(new UpdateResult(updated, reverted, skipped, null));
     }
 
     private static ObjectNode allSites() {
