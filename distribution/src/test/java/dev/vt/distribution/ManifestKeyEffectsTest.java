@@ -40,11 +40,18 @@ class ManifestKeyEffectsTest {
 
     /** The keys that are not part of the effective manifest. */
     private static final Map<String, String> OTHER_USES = Map.of(
-            "schema_version", "has one valid value",
-            "app.name", "selects the app in the CLI",
-            "app.project", "selects the project in the CLI",
-            "app.description", "is a note for readers",
-            "image.ref", "selects the image when a release is created");
+            "schema_version",
+            "has one valid value",
+            "app.name",
+            "selects the app in the CLI",
+            "app.project",
+            "selects the project in the CLI",
+            "app.description",
+            "is a note for readers",
+            "image.ref",
+            "selects the image when a release is created",
+            "processes.image",
+            "selects the image of a process when a release is created");
 
     /** The fields of a workload that only inform. The server derives the vCPUs and the CPU weight from {@code cpuMillis}. */
     private static final Set<String> UNREAD_BY_THE_AGENT =

@@ -196,7 +196,7 @@ final class ComposeConverter {
         if (!project.path(context).equals(options.directory().toAbsolutePath().normalize())) {
             out.skip(
                     build.path("context"),
-                    "vt builds the directory of vt.toml. Delete that file, and run: vt launch --from "
+                    "The build context is always the directory of vt.toml. Delete that file, and run: vt launch --from "
                             + Hints.quote(file) + " --dir "
                             + Hints.quote(project.shown(context).isEmpty() ? "." : project.shown(context)));
         }
