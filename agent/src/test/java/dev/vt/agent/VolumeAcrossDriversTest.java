@@ -109,7 +109,8 @@ class VolumeAcrossDriversTest extends NodeWithVolumes {
         assertThat(HostCommand.run(
                         List.of("losetup", "--associated", device(volumeId).toString())))
                 .isNotEmpty();
-        assertThat(HostCommand.run(List.of("losetup", "--associated", original.link().toString())))
+        assertThat(HostCommand.run(
+                        List.of("losetup", "--associated", original.link().toString())))
                 .isEmpty();
         stop(container, present(volumeId));
         assertThat(checksum(original.link()))
