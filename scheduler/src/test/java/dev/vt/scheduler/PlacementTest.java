@@ -160,6 +160,20 @@ class PlacementTest {
                 .isNotEqualTo(world.running(db).getFirst().node);
     }
 
+    @ParameterizedTest
+    @CsvSource({"node_a, node_b", "node_b, node_a"})
+    void apartAvoidsTheNodeOfAProcessThatStillWaitsForItsVolume(String home, String other) {
+        world.node("node_a", 4_096);
+        world.node("node_b", 4_096);
+        world.group("env_1", "db").volumes = List.of("vol_1");
+        world.volumeHomes.put("vol_1", home);
+        world.brokenVolumes.add("vol_1");
+        World.Group web = world.group("env_1", "web");
+        web.placement = new PlacementRules(List.of(), List.of(), List.of("db"), List.of(), "zone");
+        world.pass();
+        assertThat(world.running(web).getFirst().node).isEqualTo(other);
+    }
+
     @Test
     void tiesGoToFewerInstancesThenToTheSmallerId() {
         world.node("node_b", 4_096);

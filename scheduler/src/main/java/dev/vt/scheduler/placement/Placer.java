@@ -231,6 +231,12 @@ public final class Placer {
                         present[node] = true;
                     }
                 }));
+        // A process with a volume will start on the volume's node.
+        snapshot.group(other).map(GroupView::spec).map(GroupSpec::volumeIds).orElse(List.of()).stream()
+                .flatMap(volumeId -> snapshot.volume(volumeId).stream())
+                .mapToInt(volume -> snapshot.nodeIndex(volume.homeNodeId()))
+                .filter(node -> node >= 0)
+                .forEach(node -> present[node] = true);
         added.getOrDefault(other, List.of()).forEach(node -> present[node] = true);
         for (int node = 0; node < present.length; node++) {
             if (present[node]) {
