@@ -25,7 +25,7 @@ db_image=registry.example.test:5000/library/postgres:15
 web_image=$registry/dev/web:1
 roots=$home/services/pebble-root.pem
 
-all_steps() { printf '%s\n' up images database web https browser rollout tasks failures compose; }
+all_steps() { printf '%s\n' up images database web https browser rollout options tasks failures compose; }
 
 # show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see.
 show() {
@@ -143,11 +143,77 @@ old_instances_stopped() {
   operator instances list --app web --json | jq -e '[.items[] | select(.process_type == "web" and .status != "stopped")] | length == 2' >/dev/null
 }
 
+status_of() { fetch -o /dev/null -w '%{http_code} %{redirect_url}' "$@"; }
+answering_instance() { fetch --include "$@" | grep -ioE '^set-cookie: vt_instance_[0-9a-f]+=inst_[0-9a-z]+' | cut -d= -f2; }
+
+step_options() {
+  local name password
+  for name in www.$domain a.tenants.example.test; do
+    dns_record aaaa "$name" fd99::2
+    dns_record a "$name" 192.0.2.3
+  done
+  cp "$home/web.toml" "$home/options.toml"
+  cat >>"$home/options.toml" <<TOML
+redirect_from = ["www.$domain"]
+sticky = true
+max_body = "1Mi"
+
+[[routes]]
+kind = "http"
+hostname = "$domain"
+path_prefix = "/office"
+strip_prefix = true
+allow = ["192.0.2.4", "203.0.113.0/24"]
+process = "web"
+port = "http"
+
+[[routes]]
+kind = "http"
+hostname = "*.tenants.example.test"
+process = "web"
+port = "http"
+TOML
+  show 0 deploy --app web --manifest "$home/options.toml" --image "$web_image" --yes --wait --wait-timeout 10m
+  expect_within 120 prints "^308 https://$domain/a\?b=c\$" status_of "https://www.$domain/a?b=c"
+  expect_equal "$(for _ in 1 2 3 4 5 6; do answering_instance -6 "https://$domain/"; done | uniq -c | awk '{ print $1 }')" 6 "the answers of one instance"
+  head -c 2000000 /dev/zero >"$home/large"
+  expect_equal "$(status_of --data-binary "@$home/large" "https://$domain/")" '413 ' "a large body"
+  expect_equal "$(status_of -6 "https://$domain/office/")" '403 ' "an address that is not allowed"
+  expect_equal "$(status_of -4 "https://$domain/office/")" '200 ' "an allowed address"
+
+  say "   behind a proxy"
+  local forwarded=(-6 -H 'X-Forwarded-For: 203.0.113.9' -H 'X-Forwarded-Proto: https')
+  expect_equal "$(status_of "${forwarded[@]}" "https://$domain/office/")" '403 ' "a forged address"
+  show 0 config set 'edge.trusted_proxies=["fd99::4"]' --yes
+  expect_within 30 prints '"client": "203.0.113.9", "scheme": "https"' fetch "${forwarded[@]}" "http://$domain/office/"
+  show 0 config set 'edge.trusted_proxies=[]' --yes
+
+  say "   a wildcard with an uploaded certificate"
+  show 0 certs --app web
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=tenants \
+    -addext 'subjectAltName=DNS:*.tenants.example.test' -keyout "$home/tenants.key" -out "$home/tenants.pem" 2>/dev/null
+  show 0 certs upload '*.tenants.example.test' --cert "$home/tenants.pem" --key "$home/tenants.key" --app web
+  expect_within 60 prints '"version": "2"' fetch --cacert "$home/tenants.pem" https://a.tenants.example.test/
+
+  say "   a password and a maintenance page"
+  name=$(operator routes list --app web --json | jq -r ".items[] | select(.url == \"https://$domain\") | .id")
+  password=$(operator routes update "$name" --app web --new-password --json | jq -r .secret)
+  expect_within 30 prints '^401' status_of -6 "https://$domain/"
+  expect_equal "$(status_of -6 --config - "https://$domain/" <<<"user = guest:$password")" '200 ' "a request with the password"
+  show 0 routes update "$name" --app web --no-password --maintenance 'Back at <noon>'
+  expect_within 30 prints 'Back at &lt;noon>' fetch "https://$domain/"
+  show 0 status --app web
+  expect_text "$work/out" 'maintenance'
+  show 0 routes update "$name" --app web --no-maintenance
+  show 0 deploy --app web --manifest "$home/web.toml" --image "$web_image" --allow-destructive --yes --wait --wait-timeout 10m
+}
+
 step_tasks() {
   cat >>"$home/web.toml" <<'TOML'
 [processes.report]
 args = ["python3", "app.py", "report"]
 schedule = "* * * * *"
+schedule_timezone = "Europe/Berlin"
 resources.memory = "128Mi"
 secrets.env = true
 TOML
@@ -172,6 +238,9 @@ step_failures() {
   expect_text "$work/all" 'no such setting'
   deploy_web 9 -e '/^release_command/d' -e 's/^vars.VERSION.*/args = ["gunicorn", "--bind", "127.0.0.1:8080", "app:application"]/'
   expect_text "$work/all" 'listens_on_loopback.*0\.0\.0\.0'
+  deploy_web 9 -e '/^release_command/d' -e 's/^startup_timeout_seconds.*/startup_timeout_seconds = 40/' \
+    -e 's/^health.*/health = { type = "command", command = ["no-such-check"], timeout_seconds = 10 }/'
+  expect_text "$work/all" 'exit code 127: the command is not in the image'
   expect_exit 0 fetch "https://$domain/"
   expect_text "$work/out" '"version": "2"'
 }
@@ -192,6 +261,7 @@ step_compose() {
   dns_record a $host 192.0.2.3
   show 0 launch --dir "$home/stack" --hostname $host
   ! grep p4ssw0rd "$home/stack/vt.toml" "$work/all" || fail "the password was written or printed"
+  expect_text "$home/stack/vt.toml" '^command = \["/bin/sh", "-c", "pg_isready"\]$'
   deploy_stack 0
   expect_within 120 prints '"greeting": "from .env".*"visits": 1' fetch "https://$host/visit"
   expect_exit 0 fetch --include "https://$host/"

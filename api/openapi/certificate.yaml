@@ -100,7 +100,7 @@ components:
         not_after: { $ref: "#/components/schemas/Time" }
         next_attempt_at: { $ref: "#/components/schemas/Time" }
         reason_code:
-          enum: [validation_failed, rate_limited, ca_rejected, ca_unreachable, edge_not_ready, no_edge, acme_disabled, name_not_public,
+          enum: [validation_failed, rate_limited, ca_rejected, ca_unreachable, edge_not_ready, no_edge, acme_disabled, name_not_public, wildcard,
             server_name, upload_needed]
         detail: { type: string, description: The cause and what to do. }
         dns: { $ref: "#/components/schemas/CertificateDns" }

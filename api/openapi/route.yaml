@@ -47,6 +47,7 @@ paths:
                 proxy_tlvs:
                   type: array
                   items: { enum: [authority, unique_id, route_id, crc32c] }
+                options: { $ref: "#/components/schemas/RouteOptionsChange" }
               required: [target]
       responses:
         "200": { $ref: "#/components/responses/RouteMutation" }
@@ -103,6 +104,7 @@ paths:
                 proxy_tlvs:
                   type: array
                   items: { enum: [authority, unique_id, route_id, crc32c] }
+                options: { $ref: "#/components/schemas/RouteOptionsChange" }
       responses:
         "200": { $ref: "#/components/responses/RouteMutation" }
     delete:
@@ -127,6 +129,21 @@ components:
               receipt: { $ref: "#/components/schemas/Receipt" }
             required: [resource, receipt]
   schemas:
+    RouteOptions:
+      type: object
+      description: The options of an http route. Those that are off are absent.
+      properties:
+        strip_prefix: { type: boolean }
+        sticky: { type: boolean }
+        compress: { type: boolean }
+        http2: { type: boolean }
+        max_body_bytes: { type: integer, minimum: 0 }
+        allow:
+          type: array
+          items: { type: string }
+        password_protected: { type: boolean }
+        redirect_to: { type: string }
+        maintenance: { type: string }
     RouteVerification:
       type: object
       description: The DNS record that proves control of the hostname. Present until the record is found.
@@ -151,6 +168,7 @@ components:
         hostname: { type: string }
         listen_port: { type: integer }
         path_prefix: { type: string }
+        options: { $ref: "#/components/schemas/RouteOptions" }
         target:
           type: object
           properties:
@@ -171,6 +189,23 @@ components:
         url: { type: string, description: "Only for kind http: https://host[:port][/prefix]." }
         verification: { $ref: "#/components/schemas/RouteVerification" }
       required: [id, resource_version, created_at, updated_at, kind, listen_port, target, proxy_protocol, backend_expects_proxy_protocol, proxy_tlvs, ipv4, allow_no_sni, balance, max_connections, terminate_on_delete, managed_by, org_id, project_id, app_id, env_id]
+    RouteOptionsChange:
+      type: object
+      description: "Only for kind http. An absent option is unchanged; false, 0 or an empty value turns it off."
+      properties:
+        strip_prefix: { type: boolean, description: Whether the path prefix is removed from the path that the process receives. }
+        sticky: { type: boolean, description: Whether each visitor is sent to the same instance. }
+        compress: { type: boolean, description: Whether text responses are compressed with gzip. }
+        http2: { type: boolean, description: "Whether the process speaks HTTP/2 without TLS, as gRPC servers do." }
+        max_body_bytes: { type: integer, minimum: 0, description: The size of the largest request body. }
+        allow:
+          type: array
+          maxItems: 256
+          items: { type: string }
+          description: The addresses and CIDR blocks of the visitors that are served.
+        password_sha256: { type: string, pattern: "^([0-9a-f]{64})?$", description: "The SHA-256 of the password for basic authentication, in hexadecimal. The event log retains it, so the password must have 128 random bits." }
+        redirect_to: { type: string, maxLength: 267, description: "An origin, such as https://example.com, to which every request is redirected with its path and query." }
+        maintenance: { type: string, maxLength: 500, description: The text of a page that answers every request with status 503. }
     EndpointEdge:
       type: object
       properties:
@@ -197,7 +232,7 @@ components:
           items: { type: string }
           description: The addresses of the edges that serve the route.
         state: { enum: [serving, pending, failed] }
-        reason_code: { enum: [pending_verification, edge_not_applied, bind_failed, no_ready_backend, certificate_pending, certificate_failed, ipv4_not_enabled, null], description: Null if the route is served as configured. }
+        reason_code: { enum: [pending_verification, edge_not_applied, bind_failed, no_ready_backend, certificate_pending, certificate_failed, ipv4_not_enabled, maintenance, null], description: Null if the route is served as configured. }
         detail: { type: string, description: Explains the reason and where to investigate. }
         verification: { $ref: "#/components/schemas/RouteVerification" }
         ready_backends: { type: integer, minimum: 0 }

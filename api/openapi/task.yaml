@@ -137,6 +137,7 @@ components:
         id: { type: string, description: The process type. }
         env_id: { $ref: "#/components/schemas/Id" }
         process_type: { type: string }
-        schedule: { type: string, description: "Cron expression, in UTC." }
+        schedule: { type: string, description: "Cron expression." }
+        timezone: { type: string, description: "The time zone of the expression, such as Europe/Berlin. Absent: UTC." }
         next_run_at: { $ref: "#/components/schemas/Time" }
         runs: { type: array, items: { $ref: "#/components/schemas/Task" }, description: "The last five, newest first." }

@@ -40,7 +40,7 @@ export function State({ value, tone, of }: StateProps) {
 
 /** The address of a route; a link if it has an HTTPS URL. */
 export function Address({ route }: { route: Pick<Schema<'Route'>, 'url' | 'hostname' | 'listen_port'> }) {
-  return route.url?.startsWith('https://') ? (
+  return route.url?.startsWith('https://') && !route.hostname?.startsWith('*') ? (
     <a class="address" href={route.url} target="_blank" rel="noreferrer">
       {route.url}
     </a>

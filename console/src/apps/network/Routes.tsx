@@ -2,6 +2,8 @@ import { useList, type Schema } from '../../api';
 import { Copyable, Empty, Notice, Section, Table, Tag } from '../../ui';
 import { envPath, useEndpoints, type EnvProps } from '../context';
 import { Address, State } from '../parts';
+import { formatBytes } from '../../lib/format';
+import { Maintenance, Password } from './accessActions';
 import { Certificates } from './Certificates';
 import { CreateRoute, DeleteRoute, EditRoute, KIND_LABELS } from './routeActions';
 
@@ -41,6 +43,7 @@ export function RouteTable({ context, editable }: EnvProps & { editable?: boolea
         },
         { header: 'Kind', cell: (route) => KIND_LABELS[route.kind] },
         { header: 'Target', cell: ({ target }) => <span class="mono">{`${target.process_type}:${target.port}`}</span> },
+        editable && { header: 'Options', cell: ({ options }) => options && <Options {...options} /> },
         editable && {
           header: 'Defined in',
           cell: (route) => <Tag>{route.managed_by === 'api' ? 'API' : 'vt.toml'}</Tag>,
@@ -50,6 +53,8 @@ export function RouteTable({ context, editable }: EnvProps & { editable?: boolea
           cell: (route) => (
             <>
               <EditRoute context={context} route={route} />
+              {route.kind === 'http' && <Maintenance context={context} route={route} />}
+              {route.kind === 'http' && <Password context={context} route={route} />}
               <DeleteRoute context={context} route={route} />
             </>
           ),
@@ -62,6 +67,20 @@ export function RouteTable({ context, editable }: EnvProps & { editable?: boolea
       }
     />
   );
+}
+
+function Options(options: Schema<'RouteOptions'>) {
+  const shown = [
+    options.password_protected && 'password',
+    options.allow && `only ${options.allow.join(', ')}`,
+    options.redirect_to && `redirects to ${options.redirect_to}`,
+    options.strip_prefix && 'prefix removed',
+    options.sticky && 'sticky',
+    options.compress && 'gzip',
+    options.http2 && 'HTTP/2',
+    options.max_body_bytes && `bodies up to ${formatBytes(options.max_body_bytes)}`,
+  ];
+  return <>{shown.filter(Boolean).join(' · ')}</>;
 }
 
 function Verification({ endpoint: { hostname, verification } }: { endpoint: Schema<'Endpoint'> }) {

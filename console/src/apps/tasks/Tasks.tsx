@@ -58,7 +58,8 @@ function Schedules({ context }: EnvProps) {
         rowKey={(schedule) => schedule.id}
         columns={[
           { header: 'Process', cell: (schedule) => schedule.process_type },
-          { header: 'Schedule (UTC)', cell: ({ schedule }) => <span class="mono">{schedule}</span> },
+          { header: 'Schedule', cell: ({ schedule }) => <span class="mono">{schedule}</span> },
+          { header: 'Time zone', cell: ({ timezone }) => timezone ?? 'UTC' },
           { header: 'Next run', cell: (schedule) => <Time value={schedule.next_run_at} /> },
           { header: 'Last run', cell: ({ runs: [last] }) => (last ? <Status value={last.status} /> : '–') },
           { header: '', cell: (schedule) => <RunTask context={context} scheduled={schedule.process_type} /> },

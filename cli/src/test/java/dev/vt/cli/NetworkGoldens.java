@@ -216,6 +216,8 @@ final class NetworkGoldens extends GoldenCases {
                         + " --backend-expects-proxy --max-connections 100 --terminate-on-delete true",
                 one.andThen(api -> changed(
                         api, "PATCH " + O + "/routes/" + ROUTE, "routes.update", Fixtures.route(), "route=" + ROUTE)));
+        both("routes-update-both-passwords", "routes update shop.example.com --new-password --no-password", one);
+        text("routes-update-bad-size", "routes update shop.example.com --max-body large", one);
         both("routes-update-nothing", "routes update shop.example.com", one);
         both(
                 "routes-delete",

@@ -131,6 +131,8 @@ class ManifestKeyEffectsTest {
             case Shape.MapShape map -> Json.object().set(NAME, sample(path, map.value(), tested, changed));
             case Shape.ListShape list -> Json.array().add(sample(path, list.element(), tested, changed));
             case Shape.TextShape _ when path.endsWith(".schedule") -> Json.toTree(other ? "@weekly" : "@daily");
+            case Shape.TextShape _
+            when path.endsWith(".schedule_timezone") -> Json.toTree(other ? "Asia/Tokyo" : "UTC");
             case Shape.TextShape _ -> Json.toTree(other ? "b.example" : NAME);
             case Shape.ChoiceShape choice -> Json.toTree(choice.values().get(other ? 1 : 0));
             case Shape.FlagShape _ -> Json.toTree(other);

@@ -14,6 +14,7 @@ import java.util.Optional;
 public final class Hostname {
     private static final int MAX_LENGTH = 253;
     private static final int MAX_LABEL = 63;
+    private static final String WILDCARD = "*.";
 
     private Hostname() {}
 
@@ -47,6 +48,21 @@ public final class Hostname {
             return Optional.empty();
         }
         return Optional.of(name.substring(0, length).toLowerCase(Locale.ROOT));
+    }
+
+    /** Whether the name stands for every name with one other label in place of its asterisk, as {@code *.example.com} does. */
+    public static boolean isWildcard(String name) {
+        return name.startsWith(WILDCARD);
+    }
+
+    /** Returns the wildcard that covers a normalized name. */
+    public static String wildcardOf(String name) {
+        return WILDCARD + name.substring(name.indexOf('.') + 1);
+    }
+
+    /** Returns the domain of a wildcard, and any other name unchanged. */
+    public static String withoutWildcard(String name) {
+        return isWildcard(name) ? name.substring(WILDCARD.length()) : name;
     }
 
     /**

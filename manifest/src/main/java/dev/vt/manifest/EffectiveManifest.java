@@ -54,6 +54,7 @@ public record EffectiveManifest(
      * @param proxyProtocol {@code off} or {@code v2}
      * @param ipv4 {@code off}, {@code also} or {@code required}
      * @param pathPrefix for {@code http} routes only, without a trailing slash; null matches every path
+     * @param redirectFrom normalized hostnames; like the other options of {@code http} routes, null if the manifest omits it
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record RouteSpec(
@@ -66,7 +67,14 @@ public record EffectiveManifest(
             boolean backendExpectsProxyProtocol,
             String ipv4,
             boolean allowNoSni,
-            @Nullable String pathPrefix) {}
+            @Nullable String pathPrefix,
+            @Nullable Boolean stripPrefix,
+            @Nullable Boolean sticky,
+            @Nullable Boolean compress,
+            @Nullable Boolean http2,
+            @Nullable Long maxBodyBytes,
+            @Nullable List<String> allow,
+            @Nullable List<String> redirectFrom) {}
 
     static EffectiveManifest of(ObjectNode document) {
         SortedMap<String, ProcessSpec> processes = new TreeMap<>();

@@ -33,6 +33,16 @@ public final class Hostnames {
         return Hostname.normalize(needsTables(name) ? Idna.toAscii(name) : name);
     }
 
+    /** Like {@link #normalize}, but also accepts a wildcard for the subdomains of a name, such as {@code *.example.com}. */
+    public static Optional<String> normalizeOrWildcard(String name) {
+        if (!Hostname.isWildcard(name)) {
+            return normalize(name);
+        }
+        return normalize(Hostname.withoutWildcard(name))
+                .flatMap(domain -> Hostname.normalize("a." + domain))
+                .map(Hostname::wildcardOf);
+    }
+
     /** A-labels are decoded too, to reject those that no U-label maps to. */
     private static boolean needsTables(String name) {
         return name.chars().anyMatch(c -> c >= 0x80)

@@ -191,7 +191,12 @@ final class Normalizer {
             ObjectNode object = (ObjectNode) route;
             String hostname = object.path("hostname").asText();
             if (!hostname.isEmpty()) {
-                object.put("hostname", Hostnames.normalize(hostname).orElseThrow());
+                object.put("hostname", Hostnames.normalizeOrWildcard(hostname).orElseThrow());
+            }
+            if (object.get("redirect_from") instanceof ArrayNode names) {
+                for (int i = 0; i < names.size(); i++) {
+                    names.set(i, Hostnames.normalize(names.get(i).asText()).orElseThrow());
+                }
             }
             String prefix = RouteRules.normalPrefix(object.path("path_prefix").asText());
             if (prefix.isEmpty()) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -131,12 +132,13 @@ public record ProcessSpec(
     /**
      * The health check of a process.
      *
+     * @param port null only for a {@code command} check
      * @param path set only for an {@code http} check
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Health(
-            int port,
+            @Nullable Integer port,
             String type,
             @Nullable String path,
             int intervalSeconds,
@@ -146,8 +148,12 @@ public record ProcessSpec(
             int failureThreshold,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            Map<String, String> headers) {
+            Map<String, String> headers,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<String> command) {
         public Health {
+            command = List.copyOf(command);
             headers = Collections.unmodifiableMap(new TreeMap<>(headers));
         }
     }
@@ -239,6 +245,7 @@ public record ProcessSpec(
                 process.has("args") ? strings(process.get("args")) : null,
                 process.has("schedule")
                         ? CronSchedule.parse(process.get("schedule").asText())
+                                .in(ZoneId.of(process.path("schedule_timezone").asText("UTC")))
                         : null,
                 scheduleTimeout,
                 process.has("workdir") ? process.get("workdir").asText() : null,

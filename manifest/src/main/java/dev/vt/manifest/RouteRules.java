@@ -8,6 +8,7 @@ import static dev.vt.manifest.FindingCode.E_ROUTE_PROXY_ACK;
 import static dev.vt.manifest.FindingCode.E_VALUE;
 import static dev.vt.manifest.FindingCode.W_NO_HEALTH;
 
+import dev.vt.kernel.AddressBlock;
 import dev.vt.manifest.toml.TomlNode;
 import dev.vt.manifest.toml.TomlNode.Place;
 import dev.vt.manifest.toml.TomlNode.Table;
@@ -15,6 +16,7 @@ import dev.vt.manifest.toml.TomlNode.Text;
 import dev.vt.manifest.toml.TomlNode.Whole;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +27,9 @@ import java.util.regex.Pattern;
  */
 final class RouteRules {
     private static final Pattern DOT_SEGMENT = Pattern.compile("/\\.\\.?(?:/|$)");
+
+    private static final List<String> HTTP_KEYS =
+            List.of("path_prefix", "strip_prefix", "sticky", "compress", "http2", "max_body", "allow", "redirect_from");
 
     private final Fields root;
     private final Map<String, Table> processes;
@@ -48,15 +53,17 @@ final class RouteRules {
             String kind = route.text("kind").map(Text::value).orElse("");
             boolean raw = kind.equals("tcp_raw");
             boolean http = kind.equals("http");
-            Optional<String> hostname = hostname(route, raw);
+            Optional<String> hostname = hostname(route, raw, http && !route.has("redirect_from"));
             if (http) {
                 httpKeys(route);
             } else {
-                route.any("path_prefix")
-                        .ifPresent(prefix -> findings.add(E_VALUE, prefix.at(), "needs kind = \"http\""));
+                HTTP_KEYS.forEach(key ->
+                        route.any(key).ifPresent(value -> findings.add(E_VALUE, value.at(), "needs kind = \"http\"")));
             }
             if (http && hostname.isPresent()) {
                 takenPath(route, hostname.orElseThrow());
+                route.texts("redirect_from")
+                        .forEach(name -> normalized(name, false).ifPresent(other -> takenPath(route, other)));
             } else if (raw || hostname.isPresent()) {
                 taken(route, raw ? "*" : hostname.orElseThrow());
             }
@@ -84,6 +91,18 @@ final class RouteRules {
         route.text("path_prefix")
                 .filter(prefix -> DOT_SEGMENT.matcher(prefix.value()).find())
                 .ifPresent(prefix -> findings.add(E_VALUE, prefix.at(), "must not have . or .. as a segment"));
+        boolean hasPrefix = !normalPrefix(
+                        route.text("path_prefix").map(Text::value).orElse(""))
+                .isEmpty();
+        route.any("strip_prefix")
+                .filter(value -> route.isTrue("strip_prefix") && !hasPrefix)
+                .ifPresent(value -> findings.add(E_VALUE, value.at(), "needs a path_prefix, such as \"/api\""));
+        route.texts("allow").stream()
+                .filter(entry -> !AddressBlock.isValid(entry.value()))
+                .forEach(entry -> findings.add(
+                        E_VALUE,
+                        entry.at(),
+                        "must be an address or a CIDR block, such as 192.0.2.0/24 or 2001:db8::/32"));
         route.text("proxy_protocol")
                 .filter(value -> !value.value().equals("off"))
                 .ifPresent(
@@ -142,7 +161,7 @@ final class RouteRules {
         });
     }
 
-    private Optional<String> hostname(Fields route, boolean raw) {
+    private Optional<String> hostname(Fields route, boolean raw, boolean mayBeWildcard) {
         if (!route.has("hostname") && !raw) {
             findings.add(
                     E_MISSING_KEY,
@@ -152,18 +171,21 @@ final class RouteRules {
                             route.at().column()),
                     "hostname is required unless kind = \"tcp_raw\"");
         }
-        return route.text("hostname").flatMap(given -> {
-            Optional<String> normal = Hostnames.normalize(given.value());
-            if (normal.isEmpty()) {
-                findings.add(
-                        E_HOSTNAME,
-                        given.at(),
-                        given.value().contains("*")
-                                ? "wildcards are not supported; add a route for each hostname"
-                                : "must be a DNS name of at least two labels");
-            }
-            return normal;
-        });
+        return route.text("hostname").flatMap(given -> normalized(given, mayBeWildcard));
+    }
+
+    private Optional<String> normalized(Text given, boolean mayBeWildcard) {
+        Optional<String> normal =
+                mayBeWildcard ? Hostnames.normalizeOrWildcard(given.value()) : Hostnames.normalize(given.value());
+        if (normal.isEmpty()) {
+            findings.add(
+                    E_HOSTNAME,
+                    given.at(),
+                    given.value().contains("*")
+                            ? "a wildcard has the form *.example.com, and needs kind = \"http\" without redirect_from"
+                            : "must be a DNS name of at least two labels");
+        }
+        return normal;
     }
 
     private void taken(Fields route, String name) {

@@ -165,20 +165,16 @@ final class RuleCheck {
     private void health(Fields process) {
         Fields health = process.sub("health");
         health.any("port").ifPresent(port -> isDeclared(port, process, "the process", findings));
-        boolean http = health.text("type").map(Text::value).orElse("tcp").equals("http");
-        if (http && !health.has("path")) {
-            findings.add(
-                    E_MISSING_KEY,
-                    new Place(
-                            health.at().child("path"),
-                            health.at().line(),
-                            health.at().column()),
-                    "path is required for an http check");
-        } else if (!http) {
-            for (String key : List.of("path", "headers")) {
-                health.any(key)
-                        .ifPresent(value -> findings.add(E_VALUE, value.at(), "applies only with type = \"http\""));
-            }
+        String type = health.text("type").map(Text::value).orElse("tcp");
+        if (process.has("health") && !type.equals("command")) {
+            require(health, "port", "port is required");
+        }
+        onlyWithType(health, "http", "path", "headers");
+        onlyWithType(health, "command", "command");
+        if (type.equals("http")) {
+            require(health, "path", "path is required for an http check");
+        } else if (type.equals("command")) {
+            require(health, "command", "command is required for a command check");
         }
         long interval = health.whole("interval_seconds").map(Whole::value).orElse(10L);
         long timeout = health.whole("timeout_seconds").map(Whole::value).orElse(2L);
@@ -187,6 +183,26 @@ final class RuleCheck {
                     E_RANGE,
                     culprit(health, "timeout_seconds", "interval_seconds"),
                     "timeout_seconds must be at most interval_seconds (" + interval + ")");
+        }
+    }
+
+    private void require(Fields table, String key, String message) {
+        if (!table.has(key)) {
+            findings.add(
+                    E_MISSING_KEY,
+                    new Place(
+                            table.at().child(key), table.at().line(), table.at().column()),
+                    message);
+        }
+    }
+
+    private void onlyWithType(Fields health, String type, String... keys) {
+        if (!health.text("type").map(Text::value).equals(Optional.of(type))) {
+            for (String key : keys) {
+                health.any(key)
+                        .ifPresent(value ->
+                                findings.add(E_VALUE, value.at(), "applies only with type = \"" + type + "\""));
+            }
         }
     }
 

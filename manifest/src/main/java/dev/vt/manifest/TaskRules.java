@@ -4,6 +4,7 @@ import static dev.vt.manifest.FindingCode.E_PROCESS_UNKNOWN;
 import static dev.vt.manifest.FindingCode.E_VALUE;
 
 import dev.vt.manifest.toml.TomlNode.Table;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
@@ -39,6 +40,13 @@ final class TaskRules {
 
     private void schedule(Fields process) {
         requires(process, "schedule_timeout_seconds", "schedule");
+        requires(process, "schedule_timezone", "schedule");
+        process.text("schedule_timezone")
+                .filter(zone -> !ZoneId.getAvailableZoneIds().contains(zone.value()))
+                .ifPresent(zone -> findings.add(
+                        E_VALUE,
+                        zone.at(),
+                        "must be the name of a time zone, such as Europe/Berlin or America/New_York"));
         process.text("schedule").ifPresent(schedule -> {
             try {
                 CronSchedule.parse(schedule.value());

@@ -32,6 +32,8 @@ class JsonSchemaTest {
     private static final Set<String> JOINED = Set.of(
             "E_OVERRIDE-merged.toml",
             "E_VALUE-dependencies.toml",
+            "E_VALUE-health-command.toml",
+            "E_VALUE-http-options.toml",
             "E_VALUE-http-routes.toml",
             "E_VALUE-tasks.toml",
             "E_RANGE-health-timeout.toml",

@@ -45,6 +45,7 @@ class OverridesTest {
                 Set.of(
                         "vars",
                         "schedule",
+                        "schedule_timezone",
                         "schedule_timeout_seconds",
                         "resources",
                         "scaling",
@@ -93,7 +94,7 @@ class OverridesTest {
         assertThat(staging.resources()).isEqualTo(new ProcessSpec.Resources(256L << 20, 125, 2L << 30));
         assertThat(staging.scaling()).isEqualTo(new ProcessSpec.Scaling(1, 8));
         assertThat(staging.health())
-                .isEqualTo(new ProcessSpec.Health(8443, "http", "/healthz", 30, 1, 20, 2, 4, Map.of()));
+                .isEqualTo(new ProcessSpec.Health(8443, "http", "/healthz", 30, 1, 20, 2, 4, Map.of(), List.of()));
         assertThat(staging.placement().require()).isEmpty();
         assertThat(staging.placement().spreadBy()).isEqualTo("rack");
         assertThat(base.deploy()).isEqualTo(new ProcessSpec.Rollout(2, 1, 60, 300, 5, true));

@@ -1,4 +1,4 @@
-/** Health probes from the node to a workload's overlay address. */
+/** Health probes: connections from the node to a workload's overlay address, and commands in its guest. */
 @NullMarked
 package dev.vt.agent.health;
 

@@ -12,6 +12,7 @@ import dev.vt.agent.bundle.NodeBundles;
 import dev.vt.agent.disk.ScratchDisks;
 import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.exec.ExecRelay;
+import dev.vt.agent.health.CommandProbe;
 import dev.vt.agent.health.NetworkProbe;
 import dev.vt.agent.image.CachedImages;
 import dev.vt.agent.instance.InstanceStore;
@@ -234,7 +235,7 @@ public final class Agent implements AutoCloseable {
                 timeline.instant().toEpochMilli());
         NodeServices node = new NodeServices(
                 host,
-                new NetworkProbe(options.hasNetwork()),
+                new CommandProbe(new NetworkProbe(options.hasNetwork())),
                 logs,
                 outbox,
                 new InstanceStore(options.objectFiles()),

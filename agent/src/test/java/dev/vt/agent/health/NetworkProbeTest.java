@@ -21,6 +21,7 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -48,7 +49,7 @@ class NetworkProbeTest {
         ObjectNode document = (ObjectNode) Json.toTree(spec());
         document.set("startup", Json.toTree(new WorkloadSpec.Startup(120, 80, false, "shop.example.com")));
         WorkloadSpec routed = Json.convert(document, WorkloadSpec.class);
-        Health own = new Health("http", 80, "/", 1, 1, 1, 1, 1, Map.of("host", "localhost", "X-Check", "1"));
+        Health own = new Health("http", 80, "/", 1, 1, 1, 1, 1, Map.of("host", "localhost", "X-Check", "1"), List.of());
 
         assertThat(NetworkProbe.request(routed, health("http", 80))).contains("\r\nHost: shop.example.com\r\n");
         assertThat(NetworkProbe.request(routed, own))
@@ -117,7 +118,7 @@ class NetworkProbeTest {
         }
     }
 
-    private static WorkloadSpec spec() {
+    static WorkloadSpec spec() {
         Workloads any = Workloads.of("inst_1");
         return new Workloads(
                         any.id(),

@@ -63,8 +63,9 @@ public record EdgeTable(
             @Nullable Integer maxConnectionsPerClient,
             @Nullable Integer newConnectionsPerClient,
             @Nullable Integer drainSeconds,
-            @Nullable Integer httpPort) {
-        /** Returns a copy without the HTTP port, for an edge that does not serve HTTP. */
+            @Nullable Integer httpPort,
+            @Nullable List<String> trustedProxies) {
+        /** Returns a copy without the HTTP settings, for an edge that does not serve HTTP. */
         public Settings withoutHttp() {
             return new Settings(
                     sniffTimeoutMs,
@@ -83,6 +84,7 @@ public record EdgeTable(
                     maxConnectionsPerClient,
                     newConnectionsPerClient,
                     drainSeconds,
+                    null,
                     null);
         }
     }
@@ -100,6 +102,7 @@ public record EdgeTable(
      * @param terminateOnDelete whether open connections are closed when the route is deleted
      * @param ipv4 the environment's IPv4 address, at which the route is also served; absent: IPv6 only
      * @param pathPrefix only for an {@code http} route, such as {@code /api}; absent: every path
+     * @param options only for an {@code http} route; absent: none
      * @param backends the ready backends, sorted by instance id
      */
     @JsonNaming(SnakeCaseStrategy.class)
@@ -119,6 +122,7 @@ public record EdgeTable(
             @Nullable Boolean terminateOnDelete,
             @Nullable String ipv4,
             @Nullable String pathPrefix,
+            @Nullable HttpOptions options,
             List<Backend> backends) {
         /** The {@code kind} of a route that the HTTP proxy serves. */
         public static final String HTTP = "http";
@@ -158,9 +162,31 @@ public record EdgeTable(
                     terminateOnDelete,
                     null,
                     null,
+                    null,
                     backends);
         }
     }
+
+    /**
+     * What the HTTP proxy does besides forwarding. An absent option is off.
+     *
+     * @param allow the addresses and CIDR blocks of the visitors that are served
+     * @param passwordSha256 the hash of the password for basic authentication, in hexadecimal
+     * @param redirectTo the origin to which all requests are redirected
+     * @param maintenance the text of the page that answers all requests
+     */
+    @JsonNaming(SnakeCaseStrategy.class)
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record HttpOptions(
+            @Nullable Boolean stripPrefix,
+            @Nullable Boolean sticky,
+            @Nullable Boolean compress,
+            @Nullable Boolean http2,
+            @Nullable Long maxBodyBytes,
+            @Nullable List<String> allow,
+            @Nullable String passwordSha256,
+            @Nullable String redirectTo,
+            @Nullable String maintenance) {}
 
     /**
      * An instance that receives a route's traffic.

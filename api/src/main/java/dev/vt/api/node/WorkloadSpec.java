@@ -47,7 +47,7 @@ public record WorkloadSpec(
     public static final String V1 = "v1";
     /** Adds {@code process.args}, {@code secrets.env} and {@code secrets.files}. */
     public static final String V2 = "v2";
-    /** Adds {@code process.files}, {@code health.headers} and {@code secrets.only}. */
+    /** Adds {@code process.files}, {@code health.headers}, {@code health.command} and {@code secrets.only}. */
     public static final String V3 = "v3";
 
     /** Documents of older servers have no mounts. */
@@ -300,7 +300,8 @@ public record WorkloadSpec(
     /**
      * A health check. Times are in seconds.
      *
-     * @param type {@code tcp} or {@code http}
+     * @param type {@code tcp}, {@code http} or {@code command}
+     * @param port 0 if a command check has none
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -315,12 +316,16 @@ public record WorkloadSpec(
             int failure,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            Map<String, String> headers) {
+            Map<String, String> headers,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<String> command) {
         public Health {
+            command = List.copyOf(command);
             headers = Collections.unmodifiableMap(new TreeMap<>(headers));
         }
 
-        /** Without headers. */
+        /** Without headers or a command. */
         public Health(
                 String type,
                 int port,
@@ -330,7 +335,7 @@ public record WorkloadSpec(
                 int graceS,
                 int success,
                 int failure) {
-            this(type, port, path, intervalS, timeoutS, graceS, success, failure, Map.of());
+            this(type, port, path, intervalS, timeoutS, graceS, success, failure, Map.of(), List.of());
         }
     }
 

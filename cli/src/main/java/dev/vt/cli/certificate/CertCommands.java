@@ -26,7 +26,7 @@ final class CertCommands {
     static String path(Session session, String given) {
         String host = given.replaceFirst("^https?://", "").replaceFirst("[:/].*", "");
         return collection(session) + "/"
-                + Hostnames.normalize(host)
+                + Hostnames.normalizeOrWildcard(host)
                         .orElseThrow(() -> new CliException(CliError.usage(
                                 "hostname_invalid",
                                 "'" + given + "' is not the hostname of a route",

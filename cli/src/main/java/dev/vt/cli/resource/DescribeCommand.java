@@ -120,7 +120,7 @@ public final class DescribeCommand extends VtCommand {
         int colon = given.lastIndexOf(':');
         String host = colon < 0 ? given : given.substring(0, colon);
         String port = colon < 0 ? "" : given.substring(colon);
-        Hostnames.normalize(host).ifPresent(name -> out.add(name + port));
+        Hostnames.normalizeOrWildcard(host).ifPresent(name -> out.add(name + port));
         return out;
     }
 

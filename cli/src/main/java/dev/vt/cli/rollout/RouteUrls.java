@@ -33,6 +33,7 @@ public final class RouteUrls {
             case "certificate_pending" -> "certificate not issued yet: " + endpoint.str("detail");
             case "certificate_failed" -> "no valid certificate: " + endpoint.str("detail");
             case "ipv4_not_enabled" -> "IPv6 only";
+            case "maintenance" -> "shows the maintenance page";
             case "no_ready_backend" -> "no instance is ready";
             default -> "not serving yet: " + endpoint.str("reason_code");
         };

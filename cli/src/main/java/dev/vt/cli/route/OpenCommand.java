@@ -8,6 +8,7 @@ import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.rollout.RouteUrls;
+import dev.vt.kernel.Hostname;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +32,7 @@ final class OpenCommand extends VtCommand {
     protected int run(Session session) {
         Doc endpoint = session.api().list(session.target().envPath() + "/endpoints", "reading endpoints").stream()
                 .min(Comparator.comparingInt((Doc item) -> PREFERRED_KINDS.indexOf(item.str("kind")))
+                        .thenComparing(item -> Hostname.isWildcard(item.str("hostname")))
                         .thenComparingInt(item -> item.str("path_prefix").length()))
                 .orElseThrow(() -> new CliException(CliError.of(
                         "not_found",

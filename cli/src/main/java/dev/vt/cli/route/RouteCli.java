@@ -85,7 +85,10 @@ public final class RouteCli implements ResourceProvider {
                         "Expose a TCP port",
                         "vt routes create --kind tcp_raw --port 5432 --process db --target-port 5432");
         routes.add("update", RouteCommands.Update::new)
-                .example("Send a hostname to another process type", "vt routes update shop.example.com --process api");
+                .example("Send a hostname to another process type", "vt routes update shop.example.com --process api")
+                .example(
+                        "Show a maintenance page",
+                        "vt routes update shop.example.com --maintenance 'Back at 14:00 UTC'");
         routes.add("delete", () -> new DeleteCommand(ROUTE));
     }
 

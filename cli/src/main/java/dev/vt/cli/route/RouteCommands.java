@@ -35,7 +35,8 @@ final class RouteCommands {
         @Option(
                 names = "--hostname",
                 paramLabel = "NAME",
-                description = "Hostname, for example shop.example.com; required for http and tls_passthrough")
+                description =
+                        "Hostname, for example shop.example.com or, for http, *.example.com; required for http and tls_passthrough")
         private @Nullable String hostname;
 
         @Option(
@@ -100,6 +101,9 @@ final class RouteCommands {
         private boolean terminateOnDelete;
 
         @Mixin
+        private HttpOptionFlags options;
+
+        @Mixin
         private WaitOptions wait;
 
         @Override
@@ -123,6 +127,7 @@ final class RouteCommands {
             if (terminateOnDelete) {
                 body.put("terminate_on_delete", true);
             }
+            options.addTo(body);
 
             Doc response = session.change(
                     "POST",
@@ -130,13 +135,14 @@ final class RouteCommands {
                     body,
                     "creating a route in " + session.target().label());
             String where = response.at("resource.url").text().orElse((hostname == null ? "" : hostname) + ":" + port);
+            options.printPassword(session);
             return RouteWait.finish(
                     session,
                     wait,
                     new Receipt(
                             "created route " + where + " -> " + process + ":" + targetPort,
                             session.target().label(),
-                            response,
+                            options.withPassword(response),
                             session.idempotencyKey(),
                             next(session)));
         }
@@ -182,6 +188,9 @@ final class RouteCommands {
                 description = "Close open connections when the route is deleted: true or false")
         private @Nullable Boolean terminateOnDelete;
 
+        @Mixin
+        private HttpOptionFlags options;
+
         @Override
         protected int run(Session session) {
             Map<String, Object> target = new LinkedHashMap<>();
@@ -204,6 +213,7 @@ final class RouteCommands {
             if (terminateOnDelete != null) {
                 body.put("terminate_on_delete", terminateOnDelete);
             }
+            options.addTo(body);
             if (body.isEmpty()) {
                 throw usage("nothing to change: specify a flag such as --process or --target-port");
             }
@@ -213,10 +223,11 @@ final class RouteCommands {
             new Receipt(
                             "updated route " + id,
                             session.target().label(),
-                            response,
+                            options.withPassword(response),
                             session.idempotencyKey(),
                             List.of(new Receipt.Next("describe", "vt routes describe " + route.str("id"))))
                     .print(session);
+            options.printPassword(session);
             return 0;
         }
 

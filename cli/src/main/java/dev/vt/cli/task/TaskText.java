@@ -15,6 +15,9 @@ public final class TaskText {
 
     private TaskText() {}
 
+    /** @param timezone empty from an older server */
+    record Cron(String processType, String schedule, String timezone) {}
+
     /** Reads the schedules if a process has one; servers without tasks have no such endpoint. */
     public static List<Doc> schedules(Session session, List<Doc> processes) {
         return processes.stream().anyMatch(process -> !process.str("schedule").isEmpty())
@@ -31,12 +34,13 @@ public final class TaskText {
         if (schedules.isEmpty()) {
             return;
         }
-        Table table = new Table("SCHEDULED", "CRON (UTC)", "NEXT RUN", "LAST RUN", "RESULTS, NEWEST FIRST");
+        Table table = new Table("SCHEDULED", "CRON", "NEXT RUN", "LAST RUN", "RESULTS, NEWEST FIRST");
         for (Doc schedule : schedules) {
+            Cron cron = schedule.as(Cron.class);
             List<Doc> runs = schedule.list("runs");
             table.row(
-                    schedule.str("process_type"),
-                    schedule.str("schedule"),
+                    cron.processType(),
+                    cron.schedule() + " " + (cron.timezone().isEmpty() ? "UTC" : cron.timezone()),
                     Text.time(schedule.str("next_run_at")),
                     runs.isEmpty() ? "" : Text.time(runs.getFirst().str("created_at")),
                     runs.stream().map(TaskText::result).collect(Collectors.joining(", ")));

@@ -6,6 +6,7 @@ import dev.vt.control.cluster.config.section.EdgeSection;
 import dev.vt.control.compute.instance.Backends;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
+import dev.vt.control.network.route.HttpOptions;
 import dev.vt.control.network.route.Route;
 import dev.vt.control.network.route.Routes;
 import dev.vt.control.transport.machineapi.Sources;
@@ -59,7 +60,8 @@ record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
                 edge.maxConnectionsPerClient(),
                 edge.newConnectionsPerClient(),
                 seconds(edge.drain()),
-                edge.httpPort());
+                edge.httpPort(),
+                edge.trustedProxies().isEmpty() ? null : edge.trustedProxies());
     }
 
     private static int millis(Duration time) {
@@ -71,6 +73,7 @@ record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
     }
 
     private static EdgeTable.Route route(Route route, @Nullable String ipv4, List<Backends.Backend> backends) {
+        HttpOptions options = route.definition().options();
         return new EdgeTable.Route(
                 route.id(),
                 Objects.requireNonNull(route.row().orgId()),
@@ -88,6 +91,7 @@ record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
                 route.definition().terminateOnDelete() ? true : null,
                 route.definition().ipv4().equals("off") ? null : ipv4,
                 route.definition().pathPrefix(),
+                options == null ? null : options.forEdges(),
                 backends.stream()
                         .map(backend -> new EdgeTable.Backend(backend.instanceId(), backend.address(), backend.port()))
                         .toList());

@@ -2,8 +2,8 @@ package dev.vt.distribution.command;
 
 import dev.vt.edge.EdgeCommands;
 import dev.vt.edge.EdgeOptions;
-import dev.vt.edge.proxy.AddressBlock;
 import dev.vt.identity.ServerAddress;
+import dev.vt.kernel.AddressBlock;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

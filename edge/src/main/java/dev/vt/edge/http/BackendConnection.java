@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.handler.codec.http.HttpContent;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One HTTP/1.1 connection to a backend: attached to an exchange, or idle in the pool. Runs on its loop. */
+/** One connection to a backend: attached to an exchange, or idle in the pool. Runs on its loop. */
 final class BackendConnection extends ChannelInboundHandlerAdapter {
     private static final Logger log = LoggerFactory.getLogger(BackendConnection.class);
     /** Scripts often end lines with a bare line feed; the response is encoded again for the client. */
@@ -37,15 +38,20 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
     private final EventLoop executor;
     private final Backend backend;
     private final EpollSocketChannel channel = new EpollSocketChannel();
+    private final @Nullable Http2Backend http2;
+    /** The HTTP/2 stream of the current exchange. */
+    private @Nullable Channel stream;
+
     private @Nullable Exchange exchange;
     private boolean responseStarted;
     private boolean returning;
     private long idleSince;
 
-    BackendConnection(BackendPool pool, EventLoop executor, Backend backend) {
+    BackendConnection(BackendPool pool, EventLoop executor, Backend backend, boolean http2) {
         this.pool = pool;
         this.executor = executor;
         this.backend = backend;
+        this.http2 = http2 ? Http2Backend.install(channel) : null;
     }
 
     ChannelFuture connect(Duration timeout) {
@@ -54,9 +60,24 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
                 .setWriteBufferWaterMark(Limits.WRITE_BUFFER)
                 // A backend may answer and close before it has read the body; a failed write must not lose that answer.
                 .setAutoClose(false);
-        channel.pipeline().addLast(new HttpRequestEncoder(), new Decoder(), this);
+        if (http2 == null) {
+            channel.pipeline().addLast(new HttpRequestEncoder(), new Decoder(), this);
+        }
         executor.register(channel);
-        return channel.connect(backend.address());
+        ChannelFuture connected = channel.connect(backend.address());
+        if (http2 == null) {
+            return connected;
+        }
+        // The codec sends its preface only after the listeners of the connect have run.
+        ChannelPromise greeted = channel.newPromise();
+        connected.addListener(done -> executor.execute(() -> {
+            if (done.isSuccess()) {
+                greeted.trySuccess();
+            } else {
+                greeted.tryFailure(done.cause());
+            }
+        }));
+        return greeted;
     }
 
     /** A response decoder that handles bodiless responses and rejects unsolicited bytes. */
@@ -85,15 +106,64 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    void attach(Exchange owner) {
+    /** Passes the events of a stream to the connection for as long as it is the current one. */
+    private final class StreamReader extends ChannelInboundHandlerAdapter {
+        private boolean isCurrent(ChannelHandlerContext ctx) {
+            return ctx.channel().equals(stream);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            if (isCurrent(ctx)) {
+                responseStarted = true;
+                BackendConnection.this.channelRead(ctx, message);
+            } else {
+                ReferenceCountUtil.release(message);
+            }
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext ctx) {
+            if (isCurrent(ctx)) {
+                BackendConnection.this.channelReadComplete(ctx);
+            }
+        }
+
+        @Override
+        public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+            if (isCurrent(ctx)) {
+                BackendConnection.this.channelWritabilityChanged(ctx);
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext ctx) {
+            if (isCurrent(ctx)) {
+                ended();
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            if (isCurrent(ctx)) {
+                BackendConnection.this.exceptionCaught(ctx, cause);
+            }
+        }
+    }
+
+    /** @return false if the connection has closed and cannot carry the request */
+    boolean attach(Exchange owner) {
+        stream = http2 == null ? null : http2.openStream(new StreamReader());
         exchange = owner;
         responseStarted = false;
         backend.state().opened();
+        return http2 == null || stream != null;
     }
 
     private void detach() {
         if (exchange != null) {
             exchange = null;
+            stream = null;
             backend.state().closed();
         }
     }
@@ -104,8 +174,13 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
      */
     void release() {
         detach();
-        returning = true;
-        channel.config().setAutoRead(true);
+        if (http2 == null) {
+            returning = true;
+            channel.config().setAutoRead(true);
+        } else {
+            idleSince = System.nanoTime();
+            pool.put(this);
+        }
     }
 
     void close() {
@@ -183,8 +258,17 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Returns the channel that carries the messages of the current exchange. */
     Channel channel() {
-        return channel;
+        return stream != null ? stream : channel;
+    }
+
+    boolean isUsable() {
+        return channel.isActive() && (http2 == null || http2.takesStreams());
+    }
+
+    boolean isHttp2() {
+        return http2 != null;
     }
 
     Backend backend() {

@@ -23,6 +23,7 @@ final class BackendDialer {
 
     private final ProxyLoop loop;
     private final Exchange exchange;
+    private final boolean http2;
     private Route route;
     private final List<Backend> failed = new ArrayList<>(0);
     private @Nullable BackendConnection connecting;
@@ -33,16 +34,20 @@ final class BackendDialer {
         this.loop = loop;
         this.exchange = exchange;
         this.route = route;
+        this.http2 = route.options().http2();
     }
 
-    /** @param retryable whether the request can be sent again */
-    void dial(boolean retryable, long now) {
-        List<Backend> candidates = route.candidates(now, 1);
+    /**
+     * @param preferred the backend to try first; null lets the route's balancing choose
+     * @param retryable whether the request can be sent again
+     */
+    void dial(@Nullable Backend preferred, boolean retryable, long now) {
+        List<Backend> candidates = preferred == null ? route.candidates(now, 1) : List.of(preferred);
         if (candidates.isEmpty()) {
             exchange.fail(ProxyError.NO_BACKEND);
             return;
         }
-        BackendConnection pooled = loop.pool().take(candidates.getFirst(), retryable, now);
+        BackendConnection pooled = loop.pool().take(candidates.getFirst(), http2, retryable, now);
         if (pooled != null) {
             exchange.connected(pooled);
         } else {
@@ -69,7 +74,7 @@ final class BackendDialer {
         long timeout = Math.min(loop.state().settings().times().connect().toNanos(), deadline - now);
         BackendConnection connection;
         try {
-            connection = loop.pool().create(backend);
+            connection = loop.pool().create(backend, http2);
         } catch (ChannelException e) {
             log.debug("cannot create a socket for a backend connection", e);
             exchange.fail(ProxyError.CONNECT_FAILED);

@@ -26,9 +26,9 @@ final class BackendPool {
     private final Map<Key, ArrayDeque<BackendConnection>> idle = new HashMap<>();
 
     /** The pool key. It includes the instance id, because a new instance can reuse the address of an old one. */
-    private record Key(String instanceId, InetSocketAddress address) {
-        Key(Backend backend) {
-            this(backend.instanceId(), backend.address());
+    private record Key(String instanceId, InetSocketAddress address, boolean http2) {
+        Key(Backend backend, boolean http2) {
+            this(backend.instanceId(), backend.address(), http2);
         }
     }
 
@@ -38,12 +38,12 @@ final class BackendPool {
 
     /** @param retryable whether the request can be sent again if the backend closes the connection at this moment */
     @Nullable
-    BackendConnection take(Backend backend, boolean retryable, long now) {
-        ArrayDeque<BackendConnection> connections = idle.get(new Key(backend));
+    BackendConnection take(Backend backend, boolean http2, boolean retryable, long now) {
+        ArrayDeque<BackendConnection> connections = idle.get(new Key(backend, http2));
         long maxIdle = retryable ? MAX_IDLE : MAX_IDLE_WITHOUT_RETRY;
         while (connections != null && !connections.isEmpty()) {
             BackendConnection connection = connections.removeLast();
-            if (connection.channel().isActive() && now - connection.idleSince() <= maxIdle) {
+            if (connection.isUsable() && now - connection.idleSince() <= maxIdle) {
                 return connection;
             }
             connection.close();
@@ -51,13 +51,13 @@ final class BackendPool {
         return null;
     }
 
-    BackendConnection create(Backend backend) {
-        return new BackendConnection(this, executor, backend);
+    BackendConnection create(Backend backend, boolean http2) {
+        return new BackendConnection(this, executor, backend, http2);
     }
 
     void put(BackendConnection connection) {
         ArrayDeque<BackendConnection> connections =
-                idle.computeIfAbsent(new Key(connection.backend()), key -> new ArrayDeque<>());
+                idle.computeIfAbsent(new Key(connection.backend(), connection.isHttp2()), key -> new ArrayDeque<>());
         connections.add(connection);
         if (connections.size() > MAX_PER_BACKEND) {
             connections.removeFirst().close();

@@ -1,6 +1,7 @@
 package dev.vt.edge.http;
 
 import dev.vt.api.edge.EdgeCertificates;
+import dev.vt.kernel.Hostname;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
@@ -95,6 +96,9 @@ final class Certificates {
     @Nullable
     SslContext context(String hostname) {
         Loaded loaded = byHostname.get(hostname);
+        if (loaded == null) {
+            loaded = byHostname.get(Hostname.wildcardOf(hostname));
+        }
         return loaded == null ? null : loaded.context();
     }
 

@@ -13,6 +13,7 @@ import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -180,7 +181,11 @@ final class ClientConnection extends ChannelDuplexHandler {
         return new ClosedConnection(handoff.token(), received, sent);
     }
 
-    ForwardingHeaders forwarding() {
+    /** @param routePort differs from the connection's if a trusted proxy forwards HTTPS requests to the plain port */
+    ForwardingHeaders forwarding(InetAddress visitor, int routePort) {
+        if (routePort != port() || !visitor.equals(client().getAddress())) {
+            return new ForwardingHeaders(visitor, routePort);
+        }
         if (forwarding == null) {
             forwarding = new ForwardingHeaders(client().getAddress(), port());
         }

@@ -1,5 +1,6 @@
 package dev.vt.edge.http;
 
+import dev.vt.edge.table.HttpOptions;
 import dev.vt.edge.table.Route;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,6 +18,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,8 @@ final class Exchange {
     private @Nullable Route route;
     private @Nullable OutboundRequest request;
     private @Nullable BackendDialer dialer;
+    private @Nullable Affinity affinity;
+    private @Nullable Compression compression;
 
     private @Nullable BackendConnection backend;
     private boolean backendKeepsAlive;
@@ -68,17 +73,27 @@ final class Exchange {
     void start() {
         loop.exchanges().add(this);
         ClientConnection connection = client.connection();
+        ProxyState state = loop.state();
+        InetAddress peer = connection.client().getAddress();
+        Visitor visitor = Visitor.of(peer, head.headers(), state.table().trustedProxies());
+        if (!visitor.address().equals(peer)) {
+            record.client = new InetSocketAddress(visitor.address(), 0);
+        }
         RequestRouter.Decision decision =
-                RequestRouter.decide(head, connection.port(), connection.serverName(), loop.state());
+                RequestRouter.decide(head, connection.port(), connection.serverName(), visitor, state);
         record.target = decision.target();
         switch (decision) {
-            case RequestRouter.Forward(RequestTarget target, Route found) -> forward(target, found);
+            case RequestRouter.Forward(RequestTarget target, Route found) -> forward(target, found, visitor.address());
+            case RequestRouter.Maintenance(var _, Route found) -> {
+                record.routeId = found.id();
+                respond(LocalResponses.maintenance(found.options().maintenance(), record.id));
+            }
             case RequestRouter.Answer answer -> respond(answer.response());
             case RequestRouter.Refuse refuse -> fail(refuse.error());
         }
     }
 
-    private void forward(RequestTarget target, Route found) {
+    private void forward(RequestTarget target, Route found, InetAddress visitor) {
         record.routeId = found.id();
         int limit = Math.min(
                 found.maxConnections(), loop.state().settings().limits().route());
@@ -87,10 +102,26 @@ final class Exchange {
             return;
         }
         route = found;
-        request = new OutboundRequest(head, hasBody, target);
-        client.connection().forwarding().apply(head.headers(), target.authority(), record.id);
+        HttpOptions options = found.options();
+        request = new OutboundRequest(
+                head, hasBody, options.stripPrefix() ? target.withoutPrefix(found.pathPrefix()) : target);
+        client.connection().forwarding(visitor, found.port()).apply(head.headers(), target.authority(), record.id);
+        if (options.stripPrefix()) {
+            head.headers().add(ForwardingHeaders.PREFIX, found.pathPrefix());
+        }
+        if (!options.passwordSha256().isEmpty()) {
+            head.headers().remove(HttpHeaderNames.AUTHORIZATION);
+        }
+        if (options.http2()) {
+            // gRPC servers require it.
+            head.headers().add(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS);
+        }
+        affinity = options.sticky() ? new Affinity(found, head.headers(), visitor) : null;
         dialer = new BackendDialer(loop, this, found);
-        dialer.dial(request.staysRetryable(), lastProgress);
+        dialer.dial(
+                affinity == null ? null : affinity.choose(found.backends(), lastProgress),
+                request.staysRetryable(),
+                lastProgress);
     }
 
     boolean isHead() {
@@ -103,6 +134,12 @@ final class Exchange {
         record.received += data.readableBytes();
         if (request == null || phase == Phase.FLUSHING || phase == Phase.DONE) {
             data.release();
+            return;
+        }
+        if (phase != Phase.TUNNEL
+                && record.received > Objects.requireNonNull(route).options().maxBodyBytes()) {
+            data.release();
+            fail(ProxyError.BODY_TOO_LARGE);
             return;
         }
         unflushed = true;
@@ -159,7 +196,11 @@ final class Exchange {
         OutboundRequest outbound = Objects.requireNonNull(request);
         backend = connection;
         record.backend = connection.backend().instanceId();
-        connection.attach(this);
+        if (!connection.attach(this)) {
+            connection.close();
+            backendClosed(false);
+            return;
+        }
         outbound.sendTo(connection.channel());
         connection.channel().flush();
         if (outbound.takeExpectation()) {
@@ -184,6 +225,9 @@ final class Exchange {
         backendKeepsAlive = HttpUtil.isKeepAlive(response);
         HopByHop.remove(response.headers());
         response.setProtocolVersion(HttpVersion.HTTP_1_1);
+        if (affinity != null && (switches || status >= 200)) {
+            affinity.remember(record.backend, response.headers());
+        }
         if (switches) {
             record.status = status;
             phase = Phase.TUNNEL;
@@ -193,10 +237,24 @@ final class Exchange {
         } else if (status >= 200) {
             record.status = status;
             phase = Phase.RESPONDING;
+            compressIfWanted(response);
             client.writeHead(response);
         } else if (status != 100) {
             client.writeInterim(response);
         }
+    }
+
+    private void compressIfWanted(HttpResponse response) {
+        if (Objects.requireNonNull(route).options().compress() && Compression.suits(response)) {
+            response.headers().add(HttpHeaderNames.VARY, "Accept-Encoding");
+            if (!isHead() && Compression.isAccepted(head.headers())) {
+                compression = loop.startCompression(response.headers());
+            }
+        }
+    }
+
+    private ByteBuf encoded(ByteBuf data, boolean last) {
+        return compression == null ? data : compression.encode(data, last);
     }
 
     /** A transfer coding other than chunked could not be forwarded, since its header is removed. */
@@ -223,9 +281,9 @@ final class Exchange {
             } else {
                 used.close();
             }
-            endResponse(last.content(), last.trailingHeaders());
+            endResponse(encoded(last.content(), true), last.trailingHeaders());
         } else {
-            responseBytes(content.content());
+            responseBytes(encoded(content.content(), false));
         }
     }
 
@@ -319,6 +377,10 @@ final class Exchange {
         closeBackend();
         if (route != null) {
             route.state().closed();
+        }
+        if (compression != null) {
+            loop.endCompression(compression);
+            compression = null;
         }
         loop.exchanges().remove(this);
         record.retries = dialer == null ? 0 : dialer.retries();

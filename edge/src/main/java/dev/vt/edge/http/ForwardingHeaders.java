@@ -15,12 +15,13 @@ import java.util.Map;
  */
 final class ForwardingHeaders {
     static final AsciiString REQUEST_ID = AsciiString.cached("X-Request-Id");
+    static final AsciiString FOR = AsciiString.cached("X-Forwarded-For");
+    static final AsciiString PROTO = AsciiString.cached("X-Forwarded-Proto");
+    static final AsciiString PREFIX = AsciiString.cached("X-Forwarded-Prefix");
 
     private static final AsciiString FORWARDED = AsciiString.cached("Forwarded");
-    private static final AsciiString FOR = AsciiString.cached("X-Forwarded-For");
     private static final AsciiString HOST = AsciiString.cached("X-Forwarded-Host");
     private static final AsciiString PORT = AsciiString.cached("X-Forwarded-Port");
-    private static final AsciiString PROTO = AsciiString.cached("X-Forwarded-Proto");
     private static final AsciiString REAL_IP = AsciiString.cached("X-Real-IP");
     private static final AsciiString HTTPS = AsciiString.cached("https");
 

@@ -12,6 +12,8 @@ final class Limits {
     static final int MAX_CHUNK = 64 << 10;
     /** The largest request body that is retained for a retry. */
     static final int MAX_REPLAY_BYTES = 64 << 10;
+    /** Per loop. Each takes about 300 KiB of native memory; further responses are sent as they are. */
+    static final int MAX_COMPRESSIONS = 256;
     /** Reading from one side pauses while the other side's write buffer is above the high-water mark. */
     static final WriteBufferWaterMark WRITE_BUFFER = new WriteBufferWaterMark(32 << 10, 64 << 10);
 

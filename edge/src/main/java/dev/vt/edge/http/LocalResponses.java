@@ -29,7 +29,19 @@ final class LocalResponses {
     }
 
     static FullHttpResponse error(ProxyError error, String requestId) {
-        HttpResponseStatus status = error.status();
+        FullHttpResponse response = page(error.status(), error.status().reasonPhrase(), error.explanation(), requestId);
+        if (error == ProxyError.PASSWORD_REQUIRED) {
+            response.headers().add(HttpHeaderNames.WWW_AUTHENTICATE, BasicAuth.CHALLENGE);
+        }
+        return response;
+    }
+
+    static FullHttpResponse maintenance(String message, String requestId) {
+        return page(HttpResponseStatus.SERVICE_UNAVAILABLE, "Down for maintenance", message, requestId);
+    }
+
+    private static FullHttpResponse page(HttpResponseStatus status, String title, String text, String requestId) {
+        String escaped = text.replace("&", "&amp;").replace("<", "&lt;");
         String page = """
                 <!doctype html>
                 <html lang="en">
@@ -46,7 +58,7 @@ final class LocalResponses {
                 <p>%3$s</p>
                 <footer>Error %1$d &middot; request <code>%4$s</code></footer>
                 </html>
-                """.formatted(status.code(), status.reasonPhrase(), error.explanation(), requestId);
+                """.formatted(status.code(), title, escaped, requestId);
         FullHttpResponse response = response(status, "text/html; charset=utf-8", page);
         response.headers()
                 .add(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)

@@ -8,8 +8,11 @@ import java.util.Locale;
  */
 enum ProxyError {
     BAD_REQUEST(400, "The request is malformed or ambiguous."),
+    PASSWORD_REQUIRED(401, "This site needs a password."),
+    ADDRESS_DENIED(403, "This site is not available from your network address."),
     NO_ROUTE(404, "No application is configured for this address."),
     CLIENT_TIMEOUT(408, "The request did not arrive in time."),
+    BODY_TOO_LARGE(413, "The request is larger than this site accepts."),
     URI_TOO_LONG(414, "The address is too long."),
     MISDIRECTED(421, "This connection cannot serve the requested host. Open a new connection."),
     HEADERS_TOO_LARGE(431, "The request has too many or too large headers. Clearing this site's cookies may help."),

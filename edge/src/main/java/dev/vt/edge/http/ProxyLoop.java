@@ -1,6 +1,7 @@
 package dev.vt.edge.http;
 
 import io.netty.channel.IoEventLoop;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One event loop with its client connections, exchanges and backend pool. Used by that loop's thread. */
 final class ProxyLoop {
@@ -25,6 +27,7 @@ final class ProxyLoop {
     private final Map<Long, ClientConnection> connections = new HashMap<>();
     private final Set<Exchange> exchanges = new HashSet<>();
     private final SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
+    private int compressions;
     private long sweptAt = System.nanoTime();
 
     ProxyLoop(
@@ -61,6 +64,21 @@ final class ProxyLoop {
     /** Requests a probe of a backend that is slow to accept connections. */
     void suspect(InetSocketAddress backend) {
         suspects.offer(backend);
+    }
+
+    /** Returns null if too many responses are being compressed. Otherwise the caller must call {@link #endCompression}. */
+    @Nullable
+    Compression startCompression(HttpHeaders response) {
+        if (compressions == Limits.MAX_COMPRESSIONS) {
+            return null;
+        }
+        compressions++;
+        return new Compression(response);
+    }
+
+    void endCompression(Compression compression) {
+        compressions--;
+        compression.close();
     }
 
     IoEventLoop executor() {

@@ -14,7 +14,6 @@ final class RequestRecord {
 
     final String id;
     final long started;
-    private final InetSocketAddress client;
     private final int port;
     private final String protocol;
     private final HttpMethod method;
@@ -22,6 +21,7 @@ final class RequestRecord {
     @Nullable
     RequestTarget target;
 
+    InetSocketAddress client;
     String routeId = "";
     String backend = "";
     int status = CLIENT_CLOSED;

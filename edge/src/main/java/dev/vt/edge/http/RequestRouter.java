@@ -1,5 +1,6 @@
 package dev.vt.edge.http;
 
+import dev.vt.edge.table.HttpOptions;
 import dev.vt.edge.table.Route;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -7,6 +8,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -31,10 +33,12 @@ final class RequestRouter {
 
     record Answer(RequestTarget target, FullHttpResponse response) implements Decision {}
 
+    record Maintenance(RequestTarget target, Route route) implements Decision {}
+
     record Refuse(@Nullable RequestTarget target, ProxyError error) implements Decision {}
 
     /** @param serverName the SNI name; empty on the plain HTTP port */
-    static Decision decide(HttpRequest request, int port, String serverName, ProxyState state) {
+    static Decision decide(HttpRequest request, int port, String serverName, Visitor visitor, ProxyState state) {
         ProxyError malformed = validate(request);
         if (malformed != null) {
             return new Refuse(null, malformed);
@@ -50,7 +54,9 @@ final class RequestRouter {
         if (answer != null) {
             return new Answer(target, LocalResponses.challenge(answer));
         }
-        return serverName.isEmpty() ? plain(target, state) : secure(target, port, serverName, state);
+        Decision routed =
+                serverName.isEmpty() ? plain(target, visitor, state) : secure(target, port, serverName, state);
+        return routed instanceof Forward forward ? admit(forward, request, visitor) : routed;
     }
 
     /** Netty's decoder has refused ambiguous lengths, invalid names and values, and bare line feeds. */
@@ -92,10 +98,13 @@ final class RequestRouter {
         return answer != null ? answer : state.challengeFiles().keyAuthorization(token);
     }
 
-    private static Decision plain(RequestTarget target, ProxyState state) {
+    private static Decision plain(RequestTarget target, Visitor visitor, ProxyState state) {
         int port = state.table().http().httpsPort(target.hostname());
         if (port == 0) {
             return new Refuse(target, ProxyError.NO_ROUTE);
+        }
+        if (visitor.forwardedHttps()) {
+            return route(target, port, state);
         }
         String authority = port == STANDARD_HTTPS_PORT ? target.hostname() : target.hostname() + ":" + port;
         return new Answer(target, LocalResponses.redirect("https://" + authority + target.uri()));
@@ -104,16 +113,21 @@ final class RequestRouter {
     private static Decision secure(RequestTarget target, int port, String serverName, ProxyState state) {
         String hostname = target.hostname();
         // A browser reuses a connection for every name of its certificate; after 421 it opens a new one.
+        // A name under a wildcard could have a passthrough route, which only a new connection reaches.
         if (!hostname.equals(serverName)
                 && !(state.certificates().shareCertificate(hostname, serverName)
-                        && state.table().http().serves(port, hostname))) {
+                        && state.table().http().servesWithoutWildcard(port, hostname))) {
             return new Refuse(target, ProxyError.MISDIRECTED);
         }
         if (state.certificates().context(hostname) == null) {
             // The connection has the placeholder certificate, which is only for challenges.
             return new Refuse(target, ProxyError.MISDIRECTED);
         }
-        Route route = state.table().http().match(port, hostname, target.routingPath());
+        return route(target, port, state);
+    }
+
+    private static Decision route(RequestTarget target, int port, ProxyState state) {
+        Route route = state.table().http().match(port, target.hostname(), target.routingPath());
         if (route == null) {
             return new Refuse(target, ProxyError.NO_ROUTE);
         }
@@ -121,5 +135,30 @@ final class RequestRouter {
             return new Refuse(target, ProxyError.BAD_REQUEST);
         }
         return new Forward(target, route);
+    }
+
+    /** Applies the options with which a route refuses or answers a request. */
+    private static Decision admit(Forward forward, HttpRequest request, Visitor visitor) {
+        RequestTarget target = forward.target();
+        HttpOptions options = forward.route().options();
+        if (!options.allow().isEmpty() && !options.allow().contains(visitor.address())) {
+            return new Refuse(target, ProxyError.ADDRESS_DENIED);
+        }
+        if (!options.passwordSha256().isEmpty() && !BasicAuth.matches(request.headers(), options.passwordSha256())) {
+            return new Refuse(target, ProxyError.PASSWORD_REQUIRED);
+        }
+        if (!options.maintenance().isEmpty()) {
+            return new Maintenance(target, forward.route());
+        }
+        if (!options.redirectTo().isEmpty()) {
+            RequestTarget kept =
+                    options.stripPrefix() ? target.withoutPrefix(forward.route().pathPrefix()) : target;
+            return new Answer(target, LocalResponses.redirect(options.redirectTo() + kept.uri()));
+        }
+        if (options.maxBodyBytes() < Long.MAX_VALUE
+                && HttpUtil.getContentLength(request, 0L) > options.maxBodyBytes()) {
+            return new Refuse(target, ProxyError.BODY_TOO_LARGE);
+        }
+        return forward;
     }
 }

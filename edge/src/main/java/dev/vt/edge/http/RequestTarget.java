@@ -143,6 +143,15 @@ record RequestTarget(String authority, String hostname, String path, String quer
         return escape ? HexFormat.fromHexDigits(path, at + 1, at + 3) : -1;
     }
 
+    /** Removes as many segments as the prefix has, since the client may have escaped their characters. */
+    RequestTarget withoutPrefix(String prefix) {
+        int rest = 0;
+        for (long segments = prefix.chars().filter(c -> c == '/').count(); segments > 0 && rest >= 0; segments--) {
+            rest = path.indexOf('/', rest + 1);
+        }
+        return new RequestTarget(authority, hostname, rest < 0 ? "/" : path.substring(rest), query);
+    }
+
     /** Returns the target in origin form. */
     String uri() {
         return query.isEmpty() ? path : path + query;

@@ -1,6 +1,6 @@
 /**
  * The HTTP proxy, a child process of the edge (docs/guides/http-proxy.md). It receives accepted sockets, terminates TLS and forwards
- * requests to backends over HTTP/1.1.
+ * requests to backends over HTTP/1.1, or over HTTP/2 if the route says so.
  *
  * <pre>
  *   Intake ──► ClientConnection ──► Http1Client ─┐                  ┌──► LocalResponses (redirect, challenge, error)

@@ -203,6 +203,7 @@ public final class TableFollower implements AutoCloseable {
                             .setAppliedRevision(relay.table().revision())
                             .setTakesChanges(true)
                             .setServesHttp(true)
+                            .setTakesHttpOptions(true)
                             .setTakesPings(true)
                             .setTakesServers(true))
                     .build());

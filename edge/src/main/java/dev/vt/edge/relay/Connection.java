@@ -71,18 +71,22 @@ final class Connection {
     private boolean queued;
     private boolean firstToFinishWasClient;
 
-    /** @param proxied whether the peer is a trusted proxy, which sends a PROXY header first */
+    /**
+     * @param proxied whether the peer is a trusted proxy, which sends a PROXY header first
+     * @param limited whether the connection counts against its peer's limit
+     */
     Connection(
             EventLoop loop,
             int fd,
             InetSocketAddress clientAddress,
             boolean proxied,
+            boolean limited,
             PortTable table,
             RoutingTable all) {
         this.loop = loop;
         this.port = table.port();
         this.clientAddress = clientAddress;
-        this.limited = !proxied;
+        this.limited = limited;
         this.client = new Side(this, true, fd);
         this.table = table;
         this.preface = new PrefaceReader(this, loop, client, table, proxied);

@@ -70,13 +70,15 @@ final class Listener {
         InetAddress from = address.getAddress();
         // A trusted proxy connects for many clients, so the client limit is applied after its header is read.
         boolean proxied = loop.settings().trusts(from);
-        if (found == null || (!proxied && !loop.limiter().tryOpen(from, loop.now()))) {
+        // So does a proxy in front of HTTP routes, which never names a client for the connection.
+        boolean limited = !proxied && !table.trustedProxies().contains(from);
+        if (found == null || (limited && !loop.limiter().tryOpen(from, loop.now()))) {
             loop.sockets().reset(client);
             loop.observer().refused(endpoint.port(), found == null ? EndReason.NO_ROUTE : EndReason.LIMIT_CLIENT);
             return;
         }
         loop.observer().accepted(endpoint.port());
-        Connection connection = new Connection(loop, client, address, proxied, found, table);
+        Connection connection = new Connection(loop, client, address, proxied, limited, found, table);
         loop.added();
         connection.start();
     }

@@ -1,8 +1,8 @@
 package dev.vt.edge.relay;
 
 import dev.vt.api.edge.EdgeTable;
-import dev.vt.edge.proxy.AddressBlock;
 import dev.vt.edge.table.Ejection;
+import dev.vt.kernel.AddressBlock;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

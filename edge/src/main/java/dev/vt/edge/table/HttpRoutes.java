@@ -1,5 +1,6 @@
 package dev.vt.edge.table;
 
+import dev.vt.kernel.Hostname;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -78,6 +79,10 @@ public final class HttpRoutes {
         return !of(port, hostname).isEmpty();
     }
 
+    public boolean servesWithoutWildcard(int port, String hostname) {
+        return byPort.getOrDefault(port, Map.of()).containsKey(hostname);
+    }
+
     /** The port to which plain requests for a hostname are redirected: 443 if it is served there, else the lowest; 0 if none. */
     public int httpsPort(String hostname) {
         if (serves(STANDARD_PORT, hostname)) {
@@ -112,7 +117,10 @@ public final class HttpRoutes {
                 .flatMap(List::stream);
     }
 
+    /** A hostname with routes of its own does not get those of its wildcard. */
     private List<Route> of(int port, String hostname) {
-        return byPort.getOrDefault(port, Map.of()).getOrDefault(hostname, List.of());
+        Map<String, List<Route>> hosts = byPort.getOrDefault(port, Map.of());
+        List<Route> own = hosts.get(hostname);
+        return own != null ? own : hosts.getOrDefault(Hostname.wildcardOf(hostname), List.of());
     }
 }

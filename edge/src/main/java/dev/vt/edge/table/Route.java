@@ -25,6 +25,7 @@ public record Route(
         Kind kind,
         String hostname,
         String pathPrefix,
+        HttpOptions options,
         int port,
         boolean proxyV2,
         Set<ProxyTlv> tlvs,

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revision the id of the last event that it reflects; 0 for the empty table
  * @param settings the cluster's settings; null if the server sent none
+ * @param trustedProxies the peers whose forwarding headers are believed
  * @param withdrawn whether routes are absent because this edge is out of service, rather than because they were deleted
  * @param draining whether the edge should drain
  * @param terminatesOnDelete whether any route resets its connections when it is deleted
@@ -23,13 +24,14 @@ public record RoutingTable(
         String clusterId,
         long revision,
         @Nullable Settings settings,
+        AddressList trustedProxies,
         boolean withdrawn,
         boolean draining,
         boolean terminatesOnDelete,
         Map<Endpoint, PortTable> ports,
         HttpRoutes http) {
     public static final RoutingTable EMPTY =
-            new RoutingTable("", 0, null, false, false, false, Map.of(), HttpRoutes.NONE);
+            new RoutingTable("", 0, null, AddressList.EMPTY, false, false, false, Map.of(), HttpRoutes.NONE);
 
     private static final int STANDARD_PLAIN_PORT = 80;
 
@@ -75,7 +77,15 @@ public record RoutingTable(
     /** This table without its HTTP routes, whose backends the HTTP proxy probes itself. */
     public RoutingTable withoutHttp() {
         return new RoutingTable(
-                clusterId, revision, settings, withdrawn, draining, terminatesOnDelete, ports, HttpRoutes.NONE);
+                clusterId,
+                revision,
+                settings,
+                trustedProxies,
+                withdrawn,
+                draining,
+                terminatesOnDelete,
+                ports,
+                HttpRoutes.NONE);
     }
 
     public Stream<Route> routes() {

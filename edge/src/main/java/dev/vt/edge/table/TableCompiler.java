@@ -59,6 +59,7 @@ public final class TableCompiler {
         if (settings != null) {
             SettingsCheck.check(settings);
         }
+        AddressList trusted = AddressList.parse("trusted_proxies", settings == null ? null : settings.trustedProxies());
         try {
             Changes changes = changes(table.routes());
             HttpRoutes changedHttp = http.with(httpRoutes(changes.removed()), httpRoutes(changes.added()));
@@ -82,6 +83,7 @@ public final class TableCompiler {
                 clusterId,
                 table.revision(),
                 settings,
+                trusted,
                 Boolean.TRUE.equals(table.withdrawn()),
                 Boolean.TRUE.equals(table.draining()),
                 ending > 0,
@@ -254,6 +256,7 @@ public final class TableCompiler {
                 kind,
                 hostname(route, kind),
                 pathPrefix(route, kind),
+                HttpOptions.compile(route.routeId(), route.options()),
                 route.listenPort(),
                 proxyV2,
                 tlvs,
@@ -280,7 +283,8 @@ public final class TableCompiler {
         if (kind == Route.Kind.TCP_RAW) {
             return "";
         }
-        if (name == null || !Hostname.normalize(name).equals(Optional.of(name))) {
+        String domain = name != null && kind == Route.Kind.HTTP ? Hostname.withoutWildcard(name) : name;
+        if (name == null || domain == null || !Hostname.normalize(domain).equals(Optional.of(domain))) {
             throw invalid(route, "hostname");
         }
         return name;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.edge.proxy.ProxyHeader;
 import dev.vt.edge.relay.TestBackend;
+import dev.vt.edge.table.AddressList;
 import dev.vt.edge.table.Backend;
 import dev.vt.edge.table.Endpoint;
 import dev.vt.edge.table.HttpRoutes;
@@ -86,6 +87,7 @@ class BackendProberTest {
                 Tables.CLUSTER,
                 1,
                 null,
+                AddressList.EMPTY,
                 false,
                 false,
                 false,

@@ -2,6 +2,7 @@ package dev.vt.edge.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.kernel.AddressBlock;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

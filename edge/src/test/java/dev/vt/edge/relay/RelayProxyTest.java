@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.vt.edge.proxy.AddressBlock;
 import dev.vt.edge.proxy.ProxyHeader;
 import dev.vt.edge.proxy.ProxyTlv;
 import dev.vt.edge.relay.RelaySettings.Limits;
 import dev.vt.edge.sniff.Hellos;
 import dev.vt.edge.table.Tables;
+import dev.vt.kernel.AddressBlock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;

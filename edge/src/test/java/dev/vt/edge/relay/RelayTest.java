@@ -509,7 +509,7 @@ class RelayTest {
     void settingsComeWithTheTableAndTakeEffectWithoutARestart() throws Exception {
         try (RelayFixture configured = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK))) {
             EdgeTable.Settings wanted =
-                    new EdgeTable.Settings(50, 64, 300, 0, 400, 7, 8, 9, 10, 11, 12, 13, 2, 14, 1500, 16, null);
+                    new EdgeTable.Settings(50, 64, 300, 0, 400, 7, 8, 9, 10, 11, 12, 13, 2, 14, 1500, 16, null, null);
             configured.apply(
                     Tables.revision(1).tls("rt_a", "a.example", port, a.port()).settings(wanted));
 

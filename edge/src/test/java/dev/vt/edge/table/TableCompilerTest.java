@@ -73,7 +73,7 @@ class TableCompilerTest {
     @Test
     void outOfRangeSettingsAreRefused() {
         EdgeTable.Settings bad = new EdgeTable.Settings(
-                null, 1 << 15, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
+                null, 1 << 15, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
                 null);
         assertThatThrownBy(
                         () -> compiler.compile(Tables.revision(1).settings(bad).build()))
@@ -237,6 +237,7 @@ class TableCompilerTest {
                     null,
                     null,
                     random.nextInt(4) == 0 ? "192.0.2." + random.nextInt(2) : null,
+                    null,
                     null,
                     List.of(new EdgeTable.Backend("inst_" + i, "fd00::" + random.nextInt(3), 80))));
         }

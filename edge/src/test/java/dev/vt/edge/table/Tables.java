@@ -1,5 +1,6 @@
 package dev.vt.edge.table;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.kernel.Json;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ public final class Tables {
                 null,
                 null,
                 prefix.isEmpty() ? null : prefix,
+                null,
                 all));
     }
 
@@ -135,7 +137,14 @@ public final class Tables {
                 last.terminateOnDelete(),
                 ipv4,
                 null,
+                null,
                 last.backends()));
+    }
+
+    /** Sets the options of the last added route, in the form that a server sends. */
+    public Tables options(Map<String, Object> options) {
+        ObjectNode last = (ObjectNode) Json.toTree(routes.removeLast());
+        return add(Json.convert(last.set("options", Json.toTree(options)), EdgeTable.Route.class));
     }
 
     /** Sets the cluster settings. */

@@ -185,9 +185,16 @@ public final class ManifestSchema {
     private static final KnownKey HEALTH = key(
             "health",
             table(
-                    key("port", new PortShape(), "Name or number of a declared port.")
-                            .mandatory(),
-                    key("type", choice("tcp", "http"), "Protocol of the check.").or("tcp"),
+                    key(
+                            "port",
+                            new PortShape(),
+                            "Name or number of a declared port. Required, except for a command check, which then runs only while the port accepts connections."),
+                    key("type", choice("tcp", "http", "command"), "Kind of the check.")
+                            .or("tcp"),
+                    key(
+                            "command",
+                            ARGV,
+                            "Command of a command check, run in the instance; it passes with exit code 0."),
                     key("path", formed(1, 1024, "/.*", "a path that starts with /"), "Request path of an http check."),
                     key(
                             "headers",
@@ -383,7 +390,9 @@ public final class ManifestSchema {
             .partial();
 
     private static final KnownKey SCHEDULE =
-            key("schedule", text(1, 256), "Cron expression, in UTC; the process then runs as a task at these times.");
+            key("schedule", text(1, 256), "Cron expression; the process then runs as a task at these times.");
+    private static final KnownKey SCHEDULE_TIMEZONE =
+            key("schedule_timezone", text(1, 64), "Time zone of the schedule, such as Europe/Berlin. Defaults to UTC.");
     private static final KnownKey SCHEDULE_TIMEOUT =
             key("schedule_timeout_seconds", TASK_SECONDS, "Time limit of one scheduled run. Defaults to 3600.");
 
@@ -411,6 +420,7 @@ public final class ManifestSchema {
                                             ARGUMENTS,
                                             "Replaces the image's CMD and keeps its ENTRYPOINT; follows command if that is set."),
                                     SCHEDULE.outsideGroupHash(),
+                                    SCHEDULE_TIMEZONE.outsideGroupHash(),
                                     SCHEDULE_TIMEOUT.outsideGroupHash(),
                                     WORKDIR_KEY,
                                     USER_KEY,
@@ -477,7 +487,10 @@ public final class ManifestSchema {
             "routes",
             new ListShape(
                     table(
-                            key("hostname", text(1, 1024), "DNS name. Required unless kind is tcp_raw."),
+                            key(
+                                    "hostname",
+                                    text(1, 1024),
+                                    "DNS name; an http route may have a wildcard such as *.example.com. Required unless kind is tcp_raw."),
                             key(
                                     "path_prefix",
                                     formed(1, 256, "(?:/[A-Za-z0-9._~@:+-]+)*/?", "a path such as /api"),
@@ -508,7 +521,35 @@ public final class ManifestSchema {
                                             "Whether the route is served on the environment's IPv4 address.")
                                     .or("off"),
                             key("allow_no_sni", new FlagShape(), "Accept TLS clients that send no server name (SNI).")
-                                    .or(false)),
+                                    .or(false),
+                            key(
+                                    "strip_prefix",
+                                    new FlagShape(),
+                                    "For http routes only: removes path_prefix from the path that the process receives."),
+                            key(
+                                    "sticky",
+                                    new FlagShape(),
+                                    "For http routes only: sends each visitor to the same instance."),
+                            key(
+                                    "compress",
+                                    new FlagShape(),
+                                    "For http routes only: compresses text responses with gzip."),
+                            key(
+                                    "http2",
+                                    new FlagShape(),
+                                    "For http routes only: the process speaks HTTP/2 without TLS, as gRPC servers do."),
+                            key(
+                                    "max_body",
+                                    new SizeShape(MIB),
+                                    "For http routes only: the largest request body. Default: no limit."),
+                            key(
+                                    "allow",
+                                    new ListShape(text(1, 49), 1, 256),
+                                    "For http routes only: the addresses and CIDR blocks of the visitors that are served. Default: all."),
+                            key(
+                                    "redirect_from",
+                                    new ListShape(text(1, 1024), 1, 8),
+                                    "For http routes only: other hostnames that redirect to this one.")),
                     0,
                     64),
             "Routes of the app. If present, a deploy changes the routes to match this list; if absent, it does not change them.");
@@ -573,8 +614,16 @@ public final class ManifestSchema {
     private ManifestSchema() {}
 
     private static TableShape processOverrides() {
-        List<KnownKey> allowed =
-                List.of(VARS_KEY, SCHEDULE, SCHEDULE_TIMEOUT, RESOURCES, SCALING, HEALTH, PLACEMENT, PROCESS_DEPLOY);
+        List<KnownKey> allowed = List.of(
+                VARS_KEY,
+                SCHEDULE,
+                SCHEDULE_TIMEZONE,
+                SCHEDULE_TIMEOUT,
+                RESOURCES,
+                SCALING,
+                HEALTH,
+                PLACEMENT,
+                PROCESS_DEPLOY);
         return new TableShape(
                 allowed.stream().map(KnownKey::partial).toList(),
                 namesExcept(PROCESSES, allowed.stream().map(KnownKey::name).toArray(String[]::new)));

@@ -77,6 +77,7 @@ final class ComposeConverter {
             restart(entry.getKey(), service, process);
         }
         route();
+        processes.forEach((name, process) -> ComposeHealth.convert(services.table(name), process, out));
         processes.forEach(this::reportDifferences);
         reportRest();
         return out;
@@ -371,15 +372,6 @@ final class ComposeConverter {
                 .forEach(port -> out.skip(
                         service.path("ports"),
                         "only the app's processes reach port " + port + "; add a route if it must be public"));
-        if (service.peek("healthcheck") != null) {
-            service.use("healthcheck");
-            out.skip(
-                    service.path("healthcheck"),
-                    "the command does not run; the process is ready "
-                            + (process.ports.isEmpty()
-                                    ? "after 2 seconds"
-                                    : "when port " + process.ports.getFirst() + " accepts connections"));
-        }
         service.use("container_name");
         Stream.of(name, Objects.toString(service.peek("container_name"), name))
                 .distinct()

@@ -14,9 +14,9 @@ final class Credentials {
             "://[^/@\\s:]*:[^@\\s]+@|:[^@\\s]+@tcp\\(|(?i:(?:pass(?:word|wd)?|pwd|secret|token|key)[\"']?\\s*[=:]\\s*[\"']?[^\\s$\"'])|\\$(?:2[aby]|argon2\\w*|apr1)\\$"
                     + "|^(?=[^0-9]*[0-9])[A-Za-z0-9+=_-]{32,}$");
 
-    /** An option with a literal value, or the password of a MySQL or Redis client. */
+    /** An option with a literal value, or the password of a database client or of curl. */
     private static final Pattern OPTION = Pattern.compile(
-            "(?i:(?:pass(?:word|wd)?|secret|token|key|auth) +[\"']?[^\\s$\"'/-])|(?:mysql|mariadb)\\w* (?:.* )?-p[\"']?[^\\s$\"']|redis-cli (?:.* )?-a +[\"']?[^\\s$\"']");
+            "(?i:(?:pass(?:word|wd)?|secret|token|key|auth) +[\"']?[^\\s$\"'/-])|(?:mysql|mariadb)\\w* (?:.* )?-p[\"']?[^\\s$\"']|(?:redis-cli (?:.* )?-a +|sqlcmd (?:.* )?-P *|Authorization: \\w+ +|curl (?:.* )?-u [^\\s:]*:)[\"']?[^\\s$\"']");
 
     private Credentials() {}
 

@@ -291,4 +291,52 @@ class ComposeConversionTest {
                 .isInstanceOf(CliException.class)
                 .hasMessageContaining("too large");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sqlcmd -U sa -P hunter2,true",
+        "sqlcmd -U sa -P $SA_PASS,false",
+        "curl -u elastic:hunter2 localhost:9200,true",
+        "curl -u elastic:$PASS localhost:9200,false",
+        "curl -H Authorization: Bearer hunter2 localhost,true",
+        "curl -f http://localhost:8080/health,false"
+    })
+    void credentialsInTheCommandsOfClientsAreFound(String command, boolean found) {
+        assertThat(Credentials.inCommand(List.of(command))).isEqualTo(found);
+    }
+
+    @Test
+    void healthChecksBecomeCommandChecksUnlessTheyAreOffOrHoldACredential() throws IOException {
+        Result result = convert("""
+                services:
+                  shell:
+                    image: a
+                    healthcheck: {test: [CMD-SHELL, 'test -e $$HOME/up'], interval: 5s, timeout: 10s, retries: 7, start_period: 1m}
+                  off:
+                    image: b
+                    healthcheck: {test: [CMD, a], disable: true}
+                  secret:
+                    image: c
+                    healthcheck: {test: 'mysqladmin ping --password=hunter2'}
+                """);
+
+        assertThat(result.process("shell").health())
+                .isEqualTo(new ProcessSpec.Health(
+                        null,
+                        "command",
+                        null,
+                        10,
+                        10,
+                        60,
+                        1,
+                        7,
+                        Map.of(),
+                        List.of("/bin/sh", "-c", "test -e $HOME/up")));
+        assertThat(result.process("off").health()).isNull();
+        assertThat(result.process("secret").health()).isNull();
+        assertThat(result.skipped())
+                .contains("services.secret.healthcheck: the command does not run")
+                .doesNotContain("off.health", "shell.health");
+        assertThat(result.text() + result.skipped()).doesNotContain("hunter2");
+    }
 }

@@ -2,6 +2,7 @@ package dev.vt.control.cluster.config;
 
 import dev.vt.control.cluster.config.ConfigSchema.Violation;
 import dev.vt.control.cluster.config.section.AcmeSection;
+import dev.vt.kernel.AddressBlock;
 import dev.vt.kernel.Hostname;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +27,13 @@ final class HttpsRules {
                 "edge.app_domain",
                 "must be a domain in lower case, such as apps.example.com, without a wildcard or a trailing dot");
         check(out, config.edge().httpPort() != 443, "edge.http_port", "must not be 443, which is for TLS");
+        check(
+                out,
+                config.edge().trustedProxies().stream()
+                        .allMatch(entry -> AddressBlock.isValid(entry)
+                                && AddressBlock.parse(entry).prefix() > 0),
+                "edge.trusted_proxies",
+                "must be addresses or CIDR blocks of the proxies, such as 192.0.2.0/24, and not the whole internet");
         AcmeSection acme = config.acme();
         check(
                 out,

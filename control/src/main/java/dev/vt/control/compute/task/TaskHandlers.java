@@ -32,7 +32,13 @@ import java.util.Set;
 final class TaskHandlers {
     /** A scheduled process and its latest runs. Its id is the process type. */
     record ScheduleResponse(
-            String id, String envId, String processType, String schedule, Instant nextRunAt, List<TaskResponse> runs) {}
+            String id,
+            String envId,
+            String processType,
+            String schedule,
+            String timezone,
+            Instant nextRunAt,
+            List<TaskResponse> runs) {}
 
     private static final String ENV = "/v1/orgs/{org_id}/envs/{env_id}";
     private static final String ITEM = "/v1/orgs/{org_id}/tasks/{task_id}";
@@ -169,6 +175,7 @@ final class TaskHandlers {
                 process.envId(),
                 process.processType(),
                 process.schedule().expression(),
+                process.schedule().zone().getId(),
                 process.schedule().next(clock.instant()),
                 runs));
     }

@@ -1,8 +1,10 @@
 package dev.vt.control.compute.workload;
 
+import dev.vt.kernel.Hostname;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,9 +49,10 @@ record ProcessPorts(
             return null;
         }
         return effective.routes().stream()
-                .filter(route -> route.process().equals(process.name()) && route.port() == health.port())
+                .filter(route -> route.process().equals(process.name()) && Objects.equals(route.port(), health.port()))
                 .flatMap(route -> Stream.ofNullable(route.hostname()))
-                .findFirst()
+                .min(Comparator.comparing(Hostname::isWildcard))
+                .map(hostname -> hostname.replace("*", "vt-health"))
                 .orElse(null);
     }
 }

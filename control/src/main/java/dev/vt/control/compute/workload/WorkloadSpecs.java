@@ -8,6 +8,7 @@ import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.ProcessSpec;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,9 +123,10 @@ public final class WorkloadSpecs {
     }
 
     private static String version(ProcessSpec process) {
-        boolean headers =
-                process.health() != null && !process.health().headers().isEmpty();
-        if (headers || !process.files().isEmpty() || process.secretsOnly() != null) {
+        ProcessSpec.Health health = process.health();
+        boolean newerCheck = health != null
+                && !(health.headers().isEmpty() && health.command().isEmpty());
+        if (newerCheck || !process.files().isEmpty() || process.secretsOnly() != null) {
             return WorkloadSpec.V3;
         }
         return process.args() != null || process.secretsEnv() || process.secretsFiles()
@@ -173,13 +175,14 @@ public final class WorkloadSpecs {
                 ? null
                 : new WorkloadSpec.Health(
                         health.type(),
-                        health.port(),
+                        Objects.requireNonNullElse(health.port(), 0),
                         health.path(),
                         health.intervalSeconds(),
                         health.timeoutSeconds(),
                         health.gracePeriodSeconds(),
                         health.successThreshold(),
                         health.failureThreshold(),
-                        health.headers());
+                        health.headers(),
+                        health.command());
     }
 }

@@ -200,8 +200,10 @@ final class DeployPlanner {
         ProcessSpec spec = spec(name);
         DesiredProcess running = present.processes().get(name);
         int wanted = replicas(name, spec);
-        String scheduled =
-                spec.schedule() == null ? null : "runs at \"" + spec.schedule().expression() + "\" UTC";
+        String scheduled = spec.schedule() == null
+                ? null
+                : "runs at \"" + spec.schedule().expression() + "\" "
+                        + spec.schedule().zone();
         if (running == null) {
             add(
                     "create",
@@ -305,7 +307,13 @@ final class DeployPlanner {
     private static Change shown(RouteAction action) {
         return switch (action) {
             case RouteAction.Create(RouteDefinition route) ->
-                new Change("create", "route", null, route.name() + " -> " + route.target(), "", false);
+                new Change(
+                        "create",
+                        "route",
+                        null,
+                        route.name() + " -> " + route.target(),
+                        route.options() == null ? "" : route.optionsOrNone().summary(),
+                        false);
             case RouteAction.Update(Route route, RouteDefinition wanted) ->
                 new Change("update", "route", route.id(), wanted.name(), difference(route.definition(), wanted), false);
             case RouteAction.Delete(Route route) ->
@@ -326,6 +334,10 @@ final class DeployPlanner {
         }
         if (from.allowNoSni() != to.allowNoSni()) {
             parts.add("allow_no_sni " + from.allowNoSni() + " -> " + to.allowNoSni());
+        }
+        if (!from.optionsOrNone().equals(to.optionsOrNone())) {
+            parts.add(
+                    from.optionsOrNone().summary() + " -> " + to.optionsOrNone().summary());
         }
         return parts.isEmpty() ? "settings" : String.join(", ", parts);
     }

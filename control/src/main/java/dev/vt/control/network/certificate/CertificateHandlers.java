@@ -205,7 +205,7 @@ final class CertificateHandlers {
     }
 
     private static String hostname(Call call) {
-        return Hostnames.normalize(call.pathParameter("hostname")).orElseThrow(Refusals::notFound);
+        return Hostnames.normalizeOrWildcard(call.pathParameter("hostname")).orElseThrow(Refusals::notFound);
     }
 
     private static ProblemException noRoute(String hostname) {

@@ -2,6 +2,7 @@ package dev.vt.control.network.certificate;
 
 import dev.vt.control.cluster.config.section.AcmeSection;
 import dev.vt.kernel.Digests;
+import dev.vt.kernel.Hostname;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -62,14 +63,21 @@ sealed interface Issuer {
         }
 
         Issuer issuer(String hostname) {
-            String upload = "upload a certificate: vt certs upload " + hostname + " --cert FILE --key FILE";
+            boolean wildcard = Hostname.isWildcard(hostname);
+            String upload = "upload a certificate: vt certs upload " + (wildcard ? "'" + hostname + "'" : hostname)
+                    + " --cert FILE --key FILE";
             if (isLocal(hostname)) {
                 // Everything that trusts the cluster's CA would accept this certificate as the server's.
-                return serverNames.contains(hostname)
+                return serverNames.stream().anyMatch(name -> UploadedCertificate.covers(hostname, name))
                         ? new None(
                                 "server_name",
                                 hostname + " is a name of the cluster's servers; choose another hostname for the route")
                         : new ClusterCa(caFingerprint);
+            }
+            if (wildcard) {
+                return new None(
+                        "wildcard",
+                        "a wildcard certificate needs a DNS challenge, which vt does not answer; " + upload);
             }
             if (isIsolated()) {
                 return new None(
@@ -88,7 +96,9 @@ sealed interface Issuer {
 
         /** Whether the DNS records of a hostname are looked up. */
         boolean checksDns(String hostname) {
-            return !isLocal(hostname) && (!acme().dnsServer().isEmpty() || issuer(hostname) instanceof Acme);
+            return !isLocal(hostname)
+                    && !Hostname.isWildcard(hostname)
+                    && (!acme().dnsServer().isEmpty() || issuer(hostname) instanceof Acme);
         }
 
         static boolean isLocal(String hostname) {

@@ -92,7 +92,7 @@ final class HostnameProver implements Reconciler {
         for (Name name : due) {
             asked.put(name, now);
             try {
-                List<String> texts = dns.of(Route.CHALLENGE_LABEL + name.hostname());
+                List<String> texts = dns.of(Route.challengeName(name.hostname()));
                 for (Route route : pending.getOrDefault(name, List.of())) {
                     if (texts.contains(Objects.requireNonNull(route.challenge()))) {
                         changed += verified(route, problems);

@@ -61,7 +61,7 @@ final class ReservationHandlers {
     /** Idempotent: lifting a hostname that is not reserved changes nothing. */
     private Reply lift(Call call) {
         String given = call.pathParameter("hostname");
-        String hostname = Hostnames.normalize(given).orElse(given);
+        String hostname = Hostnames.normalizeOrWildcard(given).orElse(given);
         return mutations.run(
                 call,
                 draft -> {

@@ -1,6 +1,7 @@
 package dev.vt.control.network.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OneOf;
 import dev.vt.control.framework.json.Schema.Ref;
@@ -11,9 +12,11 @@ import dev.vt.control.framework.resource.ResourceType;
 import dev.vt.control.framework.resource.Scope;
 import dev.vt.control.network.route.RouteDefinition.Target;
 import dev.vt.eventlog.AggregateKey;
+import dev.vt.kernel.Hostname;
 import dev.vt.kernel.Json;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +28,6 @@ public record Route(
         AggregateRow row,
         RouteDefinition definition,
         @Nullable String challenge) implements Resource {
-    /** The prefix that turns a hostname into the name of its challenge TXT record. */
-    public static final String CHALLENGE_LABEL = "_vt-challenge.";
-
     static final ResourceType<Route> TYPE = new ResourceType<>(
             "route",
             "rt",
@@ -38,6 +38,7 @@ public record Route(
                             "hostname text COLLATE \"C\"",
                             "listen_port integer NOT NULL",
                             "path_prefix text COLLATE \"C\"",
+                            "options text COLLATE \"C\"",
                             "process_type text COLLATE \"C\" NOT NULL",
                             "port integer NOT NULL",
                             "proxy_protocol text COLLATE \"C\" NOT NULL",
@@ -57,6 +58,7 @@ public record Route(
             RouteResponse.class);
 
     public static Route of(ResultSet row) throws SQLException {
+        String options = row.getString("options");
         return new Route(
                 AggregateRow.of(row),
                 new RouteDefinition(
@@ -76,8 +78,14 @@ public record Route(
                         row.getInt("max_connections"),
                         row.getBoolean("terminate_on_delete"),
                         row.getString("managed_by"),
-                        row.getString("path_prefix")),
+                        row.getString("path_prefix"),
+                        options == null ? null : RecordJson.read(Json.parse(options), HttpOptions.class)),
                 row.getString("challenge"));
+    }
+
+    /** Returns the name of the TXT record that proves control of a hostname. */
+    public static String challengeName(String hostname) {
+        return "_vt-challenge." + Hostname.withoutWildcard(hostname);
     }
 
     @Override
@@ -107,7 +115,7 @@ public record Route(
     Verification verification() {
         return challenge == null || row.deleted()
                 ? null
-                : new Verification("TXT", CHALLENGE_LABEL + definition.hostname(), challenge);
+                : new Verification("TXT", challengeName(Objects.requireNonNull(definition.hostname())), challenge);
     }
 
     /** A DNS record that proves control of a hostname. */

@@ -99,7 +99,8 @@ final class RouteDecider {
                         changed(old.allowNoSni(), wanted.allowNoSni()),
                         changed(old.balance(), wanted.balance()),
                         changed(old.maxConnections(), wanted.maxConnections()),
-                        changed(old.terminateOnDelete(), wanted.terminateOnDelete())));
+                        changed(old.terminateOnDelete(), wanted.terminateOnDelete()),
+                        changed(old.optionsOrNone(), wanted.optionsOrNone())));
     }
 
     /** Checks the rules that concern this route alone. Conflicts between routes are detected by claims. */

@@ -8,7 +8,9 @@ import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.json.Schema.ShortName;
 import dev.vt.control.framework.json.Schema.Size;
 import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.kernel.Hostname;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param terminateOnDelete whether deleting the route closes its open connections
  * @param managedBy {@code manifest} or {@code api}
  * @param pathPrefix only for an {@code http} route, without a trailing slash; null matches every path
+ * @param options only for an {@code http} route; null if all are off
  */
 public record RouteDefinition(
         @OneOf({TLS, RAW, HTTP}) String kind,
@@ -42,7 +45,8 @@ public record RouteDefinition(
         @OmitEmpty @Range(min = 0, max = MAX_CONNECTIONS) int maxConnections,
         @OmitEmpty boolean terminateOnDelete,
         @OneOf({MANIFEST, API}) String managedBy,
-        @Text(min = 2, max = 256) @Nullable String pathPrefix) {
+        @Text(min = 2, max = 256) @Nullable String pathPrefix,
+        @Nullable HttpOptions options) {
     public static final String TLS = "tls_passthrough";
     public static final String RAW = "tcp_raw";
     public static final String HTTP = EdgeTable.Route.HTTP;
@@ -57,9 +61,10 @@ public record RouteDefinition(
 
     public RouteDefinition {
         proxyTlvs = List.copyOf(proxyTlvs);
+        options = HttpOptions.NONE.equals(options) ? null : options;
     }
 
-    /** A route without a path prefix. */
+    /** A route without a path prefix and options. */
     public RouteDefinition(
             String kind,
             @Nullable String hostname,
@@ -88,7 +93,31 @@ public record RouteDefinition(
                 maxConnections,
                 terminateOnDelete,
                 managedBy,
+                null,
                 null);
+    }
+
+    public HttpOptions optionsOrNone() {
+        return Objects.requireNonNullElse(options, HttpOptions.NONE);
+    }
+
+    RouteDefinition with(HttpOptions others) {
+        return new RouteDefinition(
+                kind,
+                hostname,
+                listenPort,
+                target,
+                proxyProtocol,
+                backendExpectsProxyProtocol,
+                proxyTlvs,
+                ipv4,
+                allowNoSni,
+                balance,
+                maxConnections,
+                terminateOnDelete,
+                managedBy,
+                pathPrefix,
+                others);
     }
 
     /** A process type of the route's environment and one of its ports. */
@@ -110,9 +139,17 @@ public record RouteDefinition(
         return kind.equals(HTTP);
     }
 
+    boolean wildcard() {
+        return hostname != null && Hostname.isWildcard(hostname);
+    }
+
     /** Returns {@code https://host[:port][/prefix]} for an HTTP route, and null for other kinds. */
     public @Nullable String url() {
-        return http() ? "https://" + hostname + (listenPort == 443 ? "" : ":" + listenPort) + path() : null;
+        return http() ? origin() + path() : null;
+    }
+
+    String origin() {
+        return "https://" + hostname + (listenPort == 443 ? "" : ":" + listenPort);
     }
 
     /**

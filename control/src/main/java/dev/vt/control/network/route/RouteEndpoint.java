@@ -96,12 +96,13 @@ record RouteEndpoint(
     enum Reason {
         PENDING_VERIFICATION("the hostname is not verified yet; create the TXT record shown under verification"),
         EDGE_NOT_APPLIED(
-                "no edge has applied the route: none is connected, or none is new enough for this kind; see vt edges list"),
+                "no edge has applied the route: none is connected, or none is new enough for its kind or options; see vt edges list"),
         BIND_FAILED("no edge could listen on the port: it is in use, or the edge lacks permission; see the edge's log"),
         NO_READY_BACKEND("no instance of the target is ready; see vt instances list"),
         CERTIFICATE_PENDING("the certificate has not been issued yet; see vt certs"),
         CERTIFICATE_FAILED("the hostname has no valid certificate; see vt certs"),
-        IPV4_NOT_ENABLED("served over IPv6 only: the environment has no IPv4 address");
+        IPV4_NOT_ENABLED("served over IPv6 only: the environment has no IPv4 address"),
+        MAINTENANCE("visitors get the maintenance page; end it with vt routes update ROUTE --no-maintenance");
 
         private final String detail;
 
@@ -160,7 +161,11 @@ record RouteEndpoint(
                             backends,
                             shown);
         }
-        if (backends == 0) {
+        HttpOptions options = route.definition().optionsOrNone();
+        if (!options.maintenance().isEmpty()) {
+            return new RouteEndpoint(addresses, State.SERVING, Reason.MAINTENANCE, backends, shown);
+        }
+        if (backends == 0 && options.redirectTo().isEmpty()) {
             return new RouteEndpoint(addresses, State.PENDING, Reason.NO_READY_BACKEND, backends, shown);
         }
         return new RouteEndpoint(

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 sealed interface RouteEvent {
     EventCodec<RouteEvent> CODEC = EventCodec.of(RouteEvent.class, "route");
     String CREATED = "route.created";
+    String UPDATED = "route.updated";
 
     /** @param challenge the value that must appear in the DNS before the route is served; null if it is served immediately */
-    @EventType(value = CREATED, version = 2)
+    @EventType(value = CREATED, version = 3)
     record Created(
             @JsonUnwrapped RouteDefinition definition,
             @Text(min = 8, max = 64) @Nullable String challenge) implements RouteEvent {}
@@ -28,7 +29,7 @@ sealed interface RouteEvent {
     record Verified() implements RouteEvent {}
 
     /** A null component is unchanged. */
-    @EventType("route.updated")
+    @EventType(value = UPDATED, version = 2)
     record Updated(
             @Ref("target") @Nullable Target target,
             @OneOf({"off", "v2"}) @Nullable String proxyProtocol,
@@ -46,14 +47,21 @@ sealed interface RouteEvent {
             @Range(min = 0, max = RouteDefinition.MAX_CONNECTIONS) @Nullable
             Integer maxConnections,
 
-            @Nullable Boolean terminateOnDelete)
+            @Nullable Boolean terminateOnDelete,
+            @Nullable HttpOptions options)
             implements RouteEvent {}
 
     @EventType("route.deleted")
     record Deleted() implements RouteEvent {}
 
-    /** Returns the version to write. Only the creation of an HTTP route needs version 2, which older servers cannot read. */
+    /** Returns the oldest version that can hold the event, so that it can be written while older servers run. */
     default int version() {
-        return this instanceof Created created && created.definition().http() ? 2 : 1;
+        if (this instanceof Created created && created.definition().http()) {
+            return created.definition().options() == null
+                            && !created.definition().wildcard()
+                    ? 2
+                    : 3;
+        }
+        return this instanceof Updated updated && updated.options() != null ? 2 : 1;
     }
 }

@@ -72,7 +72,9 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
         super.registerEvents(schemas);
-        schemas.upcast(RouteEvent.CREATED, 1, payload -> payload);
+        schemas.upcast(RouteEvent.CREATED, 1, payload -> payload)
+                .upcast(RouteEvent.CREATED, 2, payload -> payload)
+                .upcast(RouteEvent.UPDATED, 1, payload -> payload);
     }
 
     @Override
@@ -148,6 +150,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
     private void onCreate(Call call, Draft draft, RouteRequest.Create body) {
         Env env = env(call);
         RouteDefinition route = definition(env, body);
+        HttpRouteChecks.checkOptions(route);
         String id = draft.newId(Route.TYPE.idPrefix());
         draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
                 .id("env", env.id())
@@ -166,15 +169,22 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         Env env = envs.require(call.org(), Objects.requireNonNull(route.row().envId()));
         select(draft, route, env);
         RouteDefinition current = route.definition();
-        if (current.managedBy().equals(RouteDefinition.MANIFEST)) {
-            draft.refuse(Problem.of(ErrorCode.OWNED_BY_DEPLOY, "the route is managed by the manifest")
-                    .withHint("change it in vt.toml and deploy"));
-            return;
-        }
         Checks checks = new Checks();
         HttpRouteChecks.check(checks, current.http(), body);
         checks.done();
         RouteDefinition wanted = body.applyTo(current, changedTarget(env, current.target(), body.target()));
+        HttpOptions before = current.optionsOrNone();
+        HttpOptions after = wanted.optionsOrNone();
+        boolean onlySwitches = body.options() != null && wanted.equals(current.with(before.withSwitchesOf(after)));
+        if (current.managedBy().equals(RouteDefinition.MANIFEST) && !onlySwitches) {
+            draft.refuse(Problem.of(ErrorCode.OWNED_BY_DEPLOY, "the route is managed by the manifest")
+                    .withHint("change it in vt.toml and deploy"));
+            return;
+        }
+        HttpRouteChecks.checkOptions(wanted);
+        if (!before.equals(after)) {
+            Protection.requireAdmin(call, env, "changing the options of a route");
+        }
         RouteWriter writer = new RouteWriter(routes, draft, env, null);
         if (writer.update(route, wanted, facts(draft, env, wanted))) {
             draft.change(Change.update("route", route.id(), wanted.name(), "updated"));
@@ -208,7 +218,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         String hostname = body.hostname();
         RouteDefinition defaults = new RouteDefinition(
                 body.normalKind(),
-                hostname == null ? null : normalized(hostname),
+                hostname == null ? null : normalized(hostname, body.normalKind().equals(RouteDefinition.HTTP)),
                 Objects.requireNonNullElse(body.listenPort(), 443),
                 target(env, body.target().processType(), body.target().port()),
                 /* proxyProtocol= */ "off",
@@ -220,15 +230,18 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                 /* maxConnections= */ 0,
                 /* terminateOnDelete= */ false,
                 RouteDefinition.API,
-                HttpRouteChecks.normalPrefix(body.pathPrefix()));
+                HttpRouteChecks.normalPrefix(body.pathPrefix()),
+                /* options= */ null);
         return body.applyTo(defaults, defaults.target());
     }
 
-    private static String normalized(String hostname) {
-        return Hostnames.normalize(hostname)
-                .orElseThrow(() -> new ProblemException(Problem.of(
-                        ErrorCode.HOSTNAME_INVALID,
-                        "hostname must be a DNS name of at least two labels, without wildcard")));
+    private static String normalized(String hostname, boolean http) {
+        return (http ? Hostnames.normalizeOrWildcard(hostname) : Hostnames.normalize(hostname))
+                .orElseThrow(
+                        () -> new ProblemException(
+                                Problem.of(
+                                        ErrorCode.HOSTNAME_INVALID,
+                                        "hostname must be a DNS name of at least two labels; only kind http takes a wildcard, such as *.example.com")));
     }
 
     private Target changedTarget(Env env, Target current, RouteRequest.@Nullable TargetChange change) {

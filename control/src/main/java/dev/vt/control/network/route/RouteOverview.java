@@ -51,7 +51,7 @@ record RouteOverview(StateReader state, Clock clock) {
         boolean unserved = switch (reason) {
             case PENDING_VERIFICATION, BIND_FAILED, CERTIFICATE_FAILED -> true;
             case EDGE_NOT_APPLIED -> route.row().updatedAt().plus(GRACE).isBefore(clock.instant());
-            case NO_READY_BACKEND, CERTIFICATE_PENDING, IPV4_NOT_ENABLED -> false;
+            case NO_READY_BACKEND, CERTIFICATE_PENDING, IPV4_NOT_ENABLED, MAINTENANCE -> false;
         };
         String name = Objects.requireNonNullElse(
                 route.definition().hostname(), "port " + route.definition().listenPort());

@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Plans the changes that turn the routes of earlier deploys into those of a manifest. A pure function. */
 public final class RoutePlanner {
@@ -23,7 +26,7 @@ public final class RoutePlanner {
         List<RouteAction> changes = new ArrayList<>();
         List<RouteAction> creations = new ArrayList<>();
         wanted.stream()
-                .map(RoutePlanner::definition)
+                .flatMap(RoutePlanner::definitions)
                 .sorted((a, b) -> a.name().compareTo(b.name()))
                 .forEach(definition -> {
                     Route existing = old.remove(identity(definition));
@@ -51,7 +54,8 @@ public final class RoutePlanner {
     }
 
     /**
-     * Keeps the settings that a manifest cannot express: TLVs, balancing, the connection limit and terminate_on_delete.
+     * Keeps the settings that a manifest cannot express: TLVs, balancing, the connection limit, terminate_on_delete,
+     * the password and the maintenance page.
      */
     private static RouteDefinition withApiSettings(RouteDefinition old, RouteDefinition wanted) {
         return new RouteDefinition(
@@ -68,13 +72,34 @@ public final class RoutePlanner {
                 old.maxConnections(),
                 old.terminateOnDelete(),
                 old.managedBy(),
-                old.pathPrefix());
+                old.pathPrefix(),
+                wanted.optionsOrNone().withSwitchesOf(old.optionsOrNone()));
     }
 
-    private static RouteDefinition definition(RouteSpec spec) {
+    /** Returns the route, and one for each hostname that redirects to it. */
+    private static Stream<RouteDefinition> definitions(RouteSpec spec) {
+        RouteDefinition route = definition(
+                spec,
+                spec.hostname(),
+                new HttpOptions(
+                        Boolean.TRUE.equals(spec.stripPrefix()),
+                        Boolean.TRUE.equals(spec.sticky()),
+                        Boolean.TRUE.equals(spec.compress()),
+                        Boolean.TRUE.equals(spec.http2()),
+                        Objects.requireNonNullElse(spec.maxBodyBytes(), 0L),
+                        Objects.requireNonNullElse(spec.allow(), List.of()),
+                        "",
+                        "",
+                        ""));
+        HttpOptions redirect = new HttpOptions(false, false, false, false, 0, List.of(), "", route.origin(), "");
+        List<String> others = Objects.requireNonNullElse(spec.redirectFrom(), List.of());
+        return Stream.concat(Stream.of(route), others.stream().map(hostname -> definition(spec, hostname, redirect)));
+    }
+
+    private static RouteDefinition definition(RouteSpec spec, @Nullable String hostname, HttpOptions options) {
         return new RouteDefinition(
                 spec.kind(),
-                spec.hostname(),
+                hostname,
                 spec.listenPort(),
                 new Target(spec.process(), spec.port()),
                 spec.proxyProtocol(),
@@ -86,6 +111,7 @@ public final class RoutePlanner {
                 0,
                 false,
                 RouteDefinition.MANIFEST,
-                spec.pathPrefix());
+                spec.pathPrefix(),
+                options);
     }
 }

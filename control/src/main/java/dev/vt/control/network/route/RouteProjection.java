@@ -1,5 +1,6 @@
 package dev.vt.control.network.route;
 
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.ResourceProjection;
 import dev.vt.control.network.route.RouteDefinition.Target;
 import dev.vt.eventlog.StoredEvent;
@@ -9,6 +10,7 @@ import dev.vt.kernel.Json;
 import java.util.ArrayList;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maintains the core views {@code routes}, {@code route_hostnames} and {@code route_listeners}.
@@ -35,7 +37,7 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
             )""";
 
     RouteProjection() {
-        super(Route.TYPE, RouteEvent.CODEC, 3);
+        super(Route.TYPE, RouteEvent.CODEC, 4);
     }
 
     @Override
@@ -101,6 +103,7 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
                 .set("hostname", route.hostname())
                 .set("listen_port", route.listenPort())
                 .set("path_prefix", route.pathPrefix())
+                .set("options", column(route.options()))
                 .set("process_type", route.target().processType())
                 .set("port", route.target().port())
                 .set("proxy_protocol", route.proxyProtocol())
@@ -114,6 +117,10 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
                 .set("managed_by", route.managedBy());
     }
 
+    private static @Nullable String column(@Nullable HttpOptions options) {
+        return options == null ? null : CanonicalJson.text(RecordJson.write(options));
+    }
+
     private static Row changedColumns(Row row, RouteEvent.Updated updated) {
         Target target = updated.target();
         if (target != null) {
@@ -122,7 +129,8 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
         if (updated.proxyTlvs() != null) {
             row.set("proxy_tlvs", CanonicalJson.text(Json.toTree(updated.proxyTlvs())));
         }
-        return row.setIfPresent("proxy_protocol", updated.proxyProtocol())
+        return row.setIfPresent("options", column(updated.options()))
+                .setIfPresent("proxy_protocol", updated.proxyProtocol())
                 .setIfPresent("backend_expects_proxy_protocol", updated.backendExpectsProxyProtocol())
                 .setIfPresent("ipv4", updated.ipv4())
                 .setIfPresent("allow_no_sni", updated.allowNoSni())

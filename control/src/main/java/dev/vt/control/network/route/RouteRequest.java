@@ -46,7 +46,8 @@ sealed interface RouteRequest extends RequestReader.Rules {
             Integer maxConnections,
 
             @Doc(TERMINATE_DOC) @Nullable Boolean terminateOnDelete,
-            @Nullable List<@OneOf({"authority", "unique_id", "route_id", "crc32c"}) String> proxyTlvs)
+            @Nullable List<@OneOf({"authority", "unique_id", "route_id", "crc32c"}) String> proxyTlvs,
+            HttpOptions.@Nullable Change options)
             implements RouteRequest {
         String normalKind() {
             return RouteDefinition.HTTP_ALIAS.equals(kind)
@@ -83,7 +84,8 @@ sealed interface RouteRequest extends RequestReader.Rules {
             Integer maxConnections,
 
             @Doc(TERMINATE_DOC) @Nullable Boolean terminateOnDelete,
-            @Nullable List<@OneOf({"authority", "unique_id", "route_id", "crc32c"}) String> proxyTlvs)
+            @Nullable List<@OneOf({"authority", "unique_id", "route_id", "crc32c"}) String> proxyTlvs,
+            HttpOptions.@Nullable Change options)
             implements RouteRequest {}
 
     /** The target of a new route. */
@@ -125,6 +127,8 @@ sealed interface RouteRequest extends RequestReader.Rules {
     @Nullable
     Boolean terminateOnDelete();
 
+    HttpOptions.@Nullable Change options();
+
     @Override
     default void check(Checks checks) {
         List<String> tlvs = proxyTlvs();
@@ -136,6 +140,7 @@ sealed interface RouteRequest extends RequestReader.Rules {
 
     /** Returns {@code base} with the given target and with the settings that this request contains. */
     default RouteDefinition applyTo(RouteDefinition base, Target target) {
+        HttpOptions.Change options = options();
         return new RouteDefinition(
                 base.kind(),
                 base.hostname(),
@@ -150,6 +155,7 @@ sealed interface RouteRequest extends RequestReader.Rules {
                 Objects.requireNonNullElse(maxConnections(), base.maxConnections()),
                 Objects.requireNonNullElse(terminateOnDelete(), base.terminateOnDelete()),
                 base.managedBy(),
-                base.pathPrefix());
+                base.pathPrefix(),
+                options == null ? base.options() : options.applyTo(base.optionsOrNone()));
     }
 }

@@ -20,6 +20,7 @@ record RouteResponse(
         @Nullable String hostname,
         int listenPort,
         @Nullable String pathPrefix,
+        HttpOptions.@Nullable Shown options,
         RouteDefinition.Target target,
         @OneOf({"off", "v2"}) String proxyProtocol,
         boolean backendExpectsProxyProtocol,
@@ -39,12 +40,14 @@ record RouteResponse(
         Route.@Nullable Verification verification) {
     static RouteResponse of(Route route) {
         RouteDefinition definition = route.definition();
+        HttpOptions options = definition.options();
         return new RouteResponse(
                 route.row(),
                 definition.kind(),
                 definition.hostname(),
                 definition.listenPort(),
                 definition.pathPrefix(),
+                options == null ? null : options.shown(),
                 definition.target(),
                 definition.proxyProtocol(),
                 definition.backendExpectsProxyProtocol(),

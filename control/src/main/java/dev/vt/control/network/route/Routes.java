@@ -8,6 +8,7 @@ import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
 import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.Hostname;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -172,7 +173,9 @@ public final class Routes extends ResourceQueries<Route> {
             return new RouteDecider.Facts(
                     declaredPorts, held.isPresent(), false, Set.copyOf(edge.deniedPorts()), edge.httpPort(), null);
         }
-        boolean taken = heldElsewhere(hostname, env.id()) || isReserved(hostname(hostname), draft, env);
+        boolean taken = heldElsewhere(hostname, env.id())
+                || isReserved(hostname(hostname), draft, env)
+                || overlapsAnotherOrg(hostname, env, edge);
         String challenge = edge.hostnameProof().equals("txt") ? challenge(draft, env, hostname, challenges) : null;
         return new RouteDecider.Facts(
                 declaredPorts, held.isPresent(), taken, Set.copyOf(edge.deniedPorts()), edge.httpPort(), challenge);
@@ -207,6 +210,25 @@ public final class Routes extends ResourceQueries<Route> {
                           WHERE hostname = :hostname AND env_id <> :env AND deleted_at IS NULL)""")
                 .bind("hostname", hostname)
                 .bind("env", envId)
+                .mapTo(Boolean.class)
+                .one());
+    }
+
+    /**
+     * A name wins over the wildcard that covers it, so both must belong to one org. All orgs have names under the app domain. Unverified routes
+     * do not count, so that they cannot block a whole domain.
+     */
+    private boolean overlapsAnotherOrg(String hostname, Env env, EdgeSection edge) {
+        boolean wildcard = Hostname.isWildcard(hostname);
+        if (wildcard && Hostname.withoutWildcard(hostname).equals(edge.appDomain())) {
+            return true;
+        }
+        String overlap =
+                wildcard ? "'*' || substr(hostname, strpos(hostname, '.')) = :wildcard" : "hostname = :wildcard";
+        return state.read(handle -> handle.createQuery("SELECT EXISTS (SELECT 1 FROM routes WHERE " + overlap
+                        + " AND org_id <> :org AND challenge IS NULL AND deleted_at IS NULL)")
+                .bind("wildcard", Hostname.wildcardOf(hostname))
+                .bind("org", env.owner().orgId())
                 .mapTo(Boolean.class)
                 .one());
     }

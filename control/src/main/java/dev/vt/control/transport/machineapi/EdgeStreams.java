@@ -349,16 +349,7 @@ final class EdgeStreams {
                             : content.settings().withoutHttp(),
                     serves ? null : true,
                     drains ? true : null,
-                    serves ? understood(content.routes()) : List.of());
-        }
-
-        /** Omits HTTP routes for an older edge, which would otherwise reject the whole table. */
-        private List<EdgeTable.Route> understood(List<EdgeTable.Route> routes) {
-            return hello.getServesHttp()
-                    ? routes
-                    : routes.stream()
-                            .filter(route -> !route.kind().equals(EdgeTable.Route.HTTP))
-                            .toList();
+                    serves ? EdgeRoutes.understoodBy(hello, content.routes()) : List.of());
         }
     }
 }

@@ -86,6 +86,19 @@ class WorkloadSpecsTest {
         assertThat(spec(manifest("health = { port = 8080, type = 'http', path = '/' }\n" + route))
                         .startup())
                 .isEqualTo(new Startup(120, 8080, false, "shop.example.com"));
+        assertThat(spec(manifest("health = { port = 8080, type = 'http', path = '/' }\n" + route.replace("shop", "*")))
+                        .startup())
+                .isEqualTo(new Startup(120, 8080, false, "vt-health.example.com"));
+    }
+
+    @Test
+    void aCommandCheckNeedsNoPortButAnAgentThatKnowsIt() {
+        WorkloadSpec spec = spec(manifest("health = { type = 'command', command = ['pg_isready'] }"));
+
+        assertThat(spec.specVersion()).isEqualTo(WorkloadSpec.V3);
+        assertThat(spec.health())
+                .isEqualTo(
+                        new WorkloadSpec.Health("command", 0, null, 10, 2, 10, 1, 3, Map.of(), List.of("pg_isready")));
     }
 
     @Test

@@ -149,6 +149,18 @@ class CertificatesTest {
     }
 
     @Test
+    void aLocalWildcardIsSignedByTheClustersCa() throws GeneralSecurityException {
+        Shop shop = shop();
+        try (FakeEdge edge = new FakeEdge(server, "new", true, Duration.ZERO)) {
+            route(shop, "*.shop.localhost", "/");
+
+            assertThat(awaitServed(edge, "*.shop.localhost", null).getSubjectAlternativeNames())
+                    .containsExactly(List.of(2, "*.shop.localhost"));
+            awaitShown(shop, "*.shop.localhost", "/edges_current", "1");
+        }
+    }
+
+    @Test
     void aCertificateIsWithdrawnWhenAnotherServerHasItsName() throws Exception {
         Shop shop = shop();
         route(shop, "two.corp.internal", "/");

@@ -41,7 +41,10 @@ final class FakeEdge implements AutoCloseable {
         stream = TestStream.open(
                 responses -> EdgePlaneGrpc.newStub(member.channel()).follow(responses));
         stream.send(FromEdge.newBuilder()
-                .setHello(EdgeHello.newBuilder().setEdgeId(member.id()).setServesHttp(servesHttp))
+                .setHello(EdgeHello.newBuilder()
+                        .setEdgeId(member.id())
+                        .setServesHttp(servesHttp)
+                        .setTakesHttpOptions(servesHttp))
                 .build());
         follower = Thread.ofVirtual().start(() -> {
             while (!closed) {

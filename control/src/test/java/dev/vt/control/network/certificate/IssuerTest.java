@@ -41,4 +41,11 @@ class IssuerTest {
             assertThat(issuer(unset, false, reserved)).as(reserved).isEqualTo("name_not_public");
         }
     }
+
+    @Test
+    void aWildcardIsOnlyIssuedForALocalDomainWithoutServers() {
+        assertThat(issuer(OWN, false, "*.shop.localhost")).isEqualTo("cluster");
+        assertThat(issuer(OWN, false, "*.corp.internal")).isEqualTo("server_name");
+        assertThat(issuer(OWN, false, "*.shop.test")).isEqualTo("wildcard");
+    }
 }

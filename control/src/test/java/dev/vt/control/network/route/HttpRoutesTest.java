@@ -128,4 +128,103 @@ class HttpRoutesTest {
                         .code())
                 .isEqualTo("invalid_argument");
     }
+
+    private static JsonNode stored(Shop shop, String hostname) {
+        return shop.client()
+                .get(shop.env() + "/routes")
+                .json()
+                .path("items")
+                .valueStream()
+                .filter(route -> route.path("hostname").asText().equals(hostname))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static TestReply change(Shop shop, String hostname, String options) {
+        return shop.client()
+                .patch(
+                        shop.org() + "/routes/"
+                                + stored(shop, hostname).path("id").asText(),
+                        Json.object().set("options", Json.parse(options)));
+    }
+
+    @Test
+    void aChangeKeepsTheOptionsThatItDoesNotName() {
+        Shop shop = shop();
+        ObjectNode body = http("options.test");
+        body.putObject("options").put("sticky", true).put("max_body_bytes", 1000);
+        create(shop, body);
+
+        change(shop, "options.test", "{\"sticky\": false, \"allow\": [\"192.0.2.0/24\"]}");
+        assertThat(stored(shop, "options.test").path("options"))
+                .isEqualTo(Json.parse("{\"max_body_bytes\": 1000, \"allow\": [\"192.0.2.0/24\"]}"));
+        change(shop, "options.test", "{\"max_body_bytes\": 0, \"allow\": []}");
+        assertThat(stored(shop, "options.test").has("options")).isFalse();
+    }
+
+    @Test
+    void invalidOptionsAreRefused() {
+        Shop shop = shop();
+        create(shop, http("invalid.test"));
+        for (String options : List.of(
+                "{\"strip_prefix\": true}",
+                "{\"allow\": [\"office\"]}",
+                "{\"password_sha256\": \"secret\"}",
+                "{\"redirect_to\": \"http://other.test\"}",
+                "{\"redirect_to\": \"https://other.test/path\"}",
+                "{\"redirect_to\": \"https://invalid.test:443\"}")) {
+            assertThat(change(shop, "invalid.test", options).code()).as(options).isEqualTo("invalid_argument");
+        }
+        shop.route("passthrough.test");
+        assertThat(change(shop, "passthrough.test", "{\"sticky\": true}").code())
+                .isEqualTo("invalid_argument");
+    }
+
+    @Test
+    void aDeployKeepsThePasswordAndTheMaintenancePageAndOwnsTheOtherOptions() {
+        Shop shop = shop();
+        String hash = "ab".repeat(32);
+        server.succeed(shop.deployed("one", PROCESS + route("owned.test", "kind = \"http\"\nsticky = true")));
+
+        assertThat(change(shop, "owned.test", "{\"compress\": true}").code()).isEqualTo("owned_by_deploy");
+        TestReply reply =
+                change(shop, "owned.test", "{\"password_sha256\": \"" + hash + "\", \"maintenance\": \"Soon\"}");
+        assertThat(reply.json().toString()).doesNotContain(hash);
+        server.succeed(shop.deployed("one", PROCESS + route("owned.test", "kind = \"http\"\nmax_body = \"1Mi\"")));
+
+        assertThat(stored(shop, "owned.test").path("options"))
+                .isEqualTo(Json.parse(
+                        "{\"max_body_bytes\": 1048576, \"password_protected\": true, \"maintenance\": \"Soon\"}"));
+    }
+
+    @Test
+    void redirectFromAddsARouteThatGoesAwayWithTheKey() {
+        Shop shop = shop();
+        server.succeed(shop.deployed(
+                "one", PROCESS + route("apex.test", "kind = \"http\"\nredirect_from = [\"WWW.apex.test\"]")));
+        assertThat(stored(shop, "www.apex.test").at("/options/redirect_to").asText())
+                .isEqualTo("https://apex.test");
+
+        server.succeed(shop.deployed("one", PROCESS + route("apex.test", "kind = \"http\"")));
+        assertThat(endpoints(shop))
+                .extracting(endpoint -> endpoint.path("url").asText())
+                .containsExactly("https://apex.test");
+    }
+
+    @Test
+    void aWildcardAndTheNamesUnderItBelongToOneOrg() {
+        Shop shop = shop();
+        Shop stranger = shop.inAnotherOrg("stranger");
+        stranger.deployed("one", PROCESS);
+        assertThat(create(shop, http("*.Tenants.test")).status()).isEqualTo(201);
+        assertThat(create(shop, http("own.tenants.test")).status()).isEqualTo(201);
+        assertThat(create(stranger, http("other.tenants.test")).code()).isEqualTo("hostname_taken");
+
+        assertThat(create(stranger, http("first.shared.test")).status()).isEqualTo(201);
+        assertThat(create(shop, http("*.shared.test")).code()).isEqualTo("hostname_taken");
+        for (String hostname : List.of("*.test", "a.*.b.test", "*a.b.test", "*.*.b.test")) {
+            assertThat(create(shop, http(hostname)).code()).as(hostname).isEqualTo("hostname_invalid");
+        }
+        assertThat(shop.route("*.passthrough.test").code()).isEqualTo("hostname_invalid");
+    }
 }

@@ -65,7 +65,7 @@ class RouteDeciderTest {
         Decision<RouteEvent> decision = RouteDecider.decide(live, new Update(wanted), FACTS);
 
         RouteEvent.Updated event =
-                new RouteEvent.Updated(new Target("api", 9000), "off", null, null, null, null, null, null, null);
+                new RouteEvent.Updated(new Target("api", 9000), "off", null, null, null, null, null, null, null, null);
         assertThat(decision).isEqualTo(Decision.accept(event));
     }
 

@@ -71,10 +71,11 @@ class RouteEventCodecTest {
                             false,
                             "round_robin",
                             null,
+                            null,
                             null),
-            "updated_limits", new RouteEvent.Updated(null, null, null, null, null, null, null, 100, true),
+            "updated_limits", new RouteEvent.Updated(null, null, null, null, null, null, null, 100, true, null),
             "updated_target",
-                    new RouteEvent.Updated(new Target("api", 1), null, null, null, null, null, null, null, null),
+                    new RouteEvent.Updated(new Target("api", 1), null, null, null, null, null, null, null, null, null),
             "deleted", new RouteEvent.Deleted());
 
     @Test

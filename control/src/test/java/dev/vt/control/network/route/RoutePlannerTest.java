@@ -18,7 +18,24 @@ import org.junit.jupiter.api.Test;
 
 class RoutePlannerTest {
     private static RouteSpec spec(String hostname, int listenPort, int port) {
-        return new RouteSpec(hostname, listenPort, "web", port, "tls_passthrough", "off", false, "off", false, null);
+        return new RouteSpec(
+                hostname,
+                listenPort,
+                "web",
+                port,
+                "tls_passthrough",
+                "off",
+                false,
+                "off",
+                false,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static Route route(String id, RouteDefinition definition) {

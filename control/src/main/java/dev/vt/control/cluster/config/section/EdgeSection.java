@@ -29,6 +29,7 @@ import java.util.List;
  * @param deniedPorts the ports that routes may not use, in addition to the ports that are always reserved
  * @param httpPort the port on which edges accept plain HTTP, for redirects and ACME challenges
  * @param appDomain the domain under which {@code vt launch} gives web apps a hostname; empty disables this
+ * @param trustedProxies the addresses and CIDR blocks of CDNs and tunnels in front of HTTP routes, whose X-Forwarded-For and X-Forwarded-Proto are believed
  */
 public record EdgeSection(
         @Key(value = 200, min = 10, max = 60000, unit = Unit.MS)
@@ -80,8 +81,10 @@ public record EdgeSection(
 
         @Key(min = 1, max = 65535) List<Integer> deniedPorts,
         @Key(value = 80, min = 1, max = 65535) int httpPort,
-        @Key(words = "", form = ".{0,180}") String appDomain) {
+        @Key(words = "", form = ".{0,180}") String appDomain,
+        @Key(form = "[0-9A-Fa-f:.]{2,45}(/[0-9]{1,3})?") List<String> trustedProxies) {
     public EdgeSection {
         deniedPorts = List.copyOf(deniedPorts);
+        trustedProxies = List.copyOf(trustedProxies);
     }
 }

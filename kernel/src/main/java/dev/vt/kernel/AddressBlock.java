@@ -1,5 +1,6 @@
-package dev.vt.edge.proxy;
+package dev.vt.kernel;
 
+import java.util.regex.Pattern;
 import java.net.InetAddress;
 import java.util.Arrays;
 
@@ -10,6 +11,10 @@ import java.util.Arrays;
  * @param prefix the prefix length in bits
  */
 public record AddressBlock(InetAddress network, int prefix) {
+    /** Excludes the short and octal forms of IPv4, such as {@code 10.1}, which the JDK reads as another address than a user means. */
+    private static final Pattern FORM = Pattern.compile(
+            "(?:(?:(?:0|[1-9][0-9]{0,2})\\.){3}(?:0|[1-9][0-9]{0,2})|[0-9A-Fa-f]{0,4}:[0-9A-Fa-f:.]{1,43})(?:/[0-9]{1,3})?");
+
     public AddressBlock {
         if (prefix < 0 || prefix > 8 * network.getAddress().length) {
             throw new IllegalArgumentException("invalid prefix length for " + network.getHostAddress() + ": " + prefix);
@@ -25,6 +30,19 @@ public record AddressBlock(InetAddress network, int prefix) {
         InetAddress address = InetAddress.ofLiteral(slash < 0 ? text : text.substring(0, slash));
         int bits = 8 * address.getAddress().length;
         return new AddressBlock(address, slash < 0 ? bits : Integer.parseInt(text.substring(slash + 1)));
+    }
+
+    /** Whether the text is an address or a block in its usual notation. */
+    public static boolean isValid(String text) {
+        if (!FORM.matcher(text).matches()) {
+            return false;
+        }
+        try {
+            parse(text);
+            return true;
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
     }
 
     public boolean contains(InetAddress address) {

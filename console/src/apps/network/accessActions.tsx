@@ -1,0 +1,76 @@
+import { OneTimeSecret } from '../../account/OneTimeSecret';
+import { envFlags, send, type Schema } from '../../api';
+import { Action } from '../../ui';
+import { guarded, type EnvProps } from '../context';
+
+interface Props extends EnvProps {
+  route: Schema<'Route'>;
+}
+
+const PASSWORD_BYTES = 16;
+
+const hex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+
+function change({ org_id, id }: Schema<'Route'>, options: Schema<'RouteOptionsChange'>, key?: string) {
+  return send('patch', '/v1/orgs/{org_id}/routes/{route_id}', { org_id, route_id: id }, { body: { options }, key });
+}
+
+/** Like the password, the maintenance page is not part of the manifest, so every HTTP route can have one. */
+export function Maintenance({ context, route }: Props) {
+  return (
+    <Action
+      label="Maintenance"
+      title={`Maintenance page of ${route.hostname ?? ''}`}
+      submitLabel="Save"
+      small
+      needs={guarded(context)}
+      fields={{
+        text: {
+          label: 'Text for visitors',
+          initial: route.options?.maintenance,
+          placeholder: 'Back at 14:00 UTC',
+          hint: 'Every request gets this page. Leave it empty to serve the app.',
+          path: '/options/maintenance',
+        },
+      }}
+      command={({ text }) => [
+        ['vt', 'routes', 'update', route.id],
+        text ? ['--maintenance', text] : '--no-maintenance',
+        envFlags(context),
+      ]}
+      run={({ text }, key) => change(route, { maintenance: text }, key)}
+    />
+  );
+}
+
+export function Password({ context, route }: Props) {
+  const shared = { small: true, needs: guarded(context) };
+  const command = (flag: string) => ['vt', 'routes', 'update', route.id, flag, envFlags(context)];
+  return route.options?.password_protected ? (
+    <Action
+      {...shared}
+      label="Remove password"
+      description={`Everyone can then open ${route.url ?? ''}.`}
+      command={() => command('--no-password')}
+      run={(_, key) => change(route, { password_sha256: '' }, key)}
+    />
+  ) : (
+    <Action
+      {...shared}
+      label="Add password"
+      description={`Visitors of ${route.url ?? ''} then need a random password, which is shown once.`}
+      command={() => command('--new-password')}
+      run={async () => {
+        // Each attempt has another password, so it cannot repeat the idempotency key.
+        const password = hex(crypto.getRandomValues(new Uint8Array(PASSWORD_BYTES)));
+        const hash = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(password));
+        return { ...(await change(route, { password_sha256: hex(new Uint8Array(hash)) })), password };
+      }}
+      result={({ password }) => (
+        <OneTimeSecret name="password" secret={password}>
+          It works with any user name.
+        </OneTimeSecret>
+      )}
+    />
+  );
+}
