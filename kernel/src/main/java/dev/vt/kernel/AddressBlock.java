@@ -1,8 +1,8 @@
 package dev.vt.kernel;
 
-import java.util.regex.Pattern;
 import java.net.InetAddress;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /**
  * A CIDR block (RFC 4632, RFC 4291 §2.3).
