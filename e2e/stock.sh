@@ -286,7 +286,7 @@ step_compose() {
   expect_within 60 prints '"visits": 3' fetch "https://$host/visit"
 
   say "   a failed migration leaves the previous version serving"
-  sed -i -e 's/second/third/' -e 's/"app.py", "migrate"/"app.py", "mistake"/' "$home/stack/vt.toml"
+  sed -i -e 's/"second"/"third"/' -e 's/"app.py", "migrate"/"app.py", "mistake"/' "$home/stack/vt.toml"
   deploy_stack 9
   expect_text "$work/all" 'process migrate did not start'
   expect_exit 0 fetch "https://$host/"
