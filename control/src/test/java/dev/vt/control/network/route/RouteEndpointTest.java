@@ -109,7 +109,12 @@ class RouteEndpointTest {
     @Test
     void eachReasonIsCausedAndExplained() {
         List<RouteOnEdge> bound = List.of(on("edge_1", "bound"));
+        Route open = route("off", null);
+        HttpOptions page = new HttpOptions(false, false, false, false, 0, List.of(), "", "", "Back soon");
+        Route closed = new Route(open.row(), open.definition().with(page), null);
         Map<Reason, RouteEndpoint> caused = Map.of(
+                Reason.MAINTENANCE,
+                RouteEndpoint.of(closed, EDGES, bound, 0, null),
                 Reason.PENDING_VERIFICATION,
                 RouteEndpoint.of(route("off", "vtc_1"), EDGES, bound, 1, null),
                 Reason.EDGE_NOT_APPLIED,
