@@ -297,7 +297,7 @@ class ComposeConversionTest {
         "sqlcmd -U sa -P hunter2,true",
         "sqlcmd -U sa -P $SA_PASS,false",
         "curl -u elastic:hunter2 localhost:9200,true",
-        "curl -u elastic:$PASS localhost:9200,false",
+        "curl -u elastic:${PASS} localhost:9200,false",
         "curl -H Authorization: Bearer hunter2 localhost,true",
         "curl -f http://localhost:8080/health,false"
     })
