@@ -204,6 +204,9 @@ public record NodeNetwork(
             @Nullable List<Destination> egressTo,
             @Nullable Boolean ipv4,
             List<Member> members) {
+        /** The id of the environment that holds all standalone VMs, each as a process of its own. */
+        public static final String VMS = "vms";
+
         public Environment {
             egressTo = egressTo == null ? null : List.copyOf(egressTo);
             members = List.copyOf(members);

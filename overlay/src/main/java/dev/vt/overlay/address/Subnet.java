@@ -51,6 +51,11 @@ public record Subnet(Ipv6Prefix prefix) {
         return prefix.withGroup(FIFTH, 1, 80);
     }
 
+    /** Returns {@code S:1:8000::/81}, the service addresses that stand for processes. */
+    public Ipv6Prefix processes() {
+        return services().withGroup(FIFTH + 1, 0x8000, 81);
+    }
+
     /** Returns {@code S:1::53}, the DNS resolver on every node's loopback interface. */
     public String resolver() {
         return services().withGroup(EIGHTH, RESOLVER, 128).address();

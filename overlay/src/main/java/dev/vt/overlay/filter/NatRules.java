@@ -2,14 +2,16 @@ package dev.vt.overlay.filter;
 
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.ProcessAddress;
 import dev.vt.overlay.address.Translation;
 import dev.vt.overlay.translate.Aliases.Alias;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Generates the chains that change addresses: masquerading, and the rewriting on both sides of the translator (see
- * {@link dev.vt.overlay.translate}). Destinations change before the filter sees a packet, and sources after it.
+ * Generates the chains that change addresses: masquerading, the addresses of processes, and the rewriting on both sides
+ * of the translator (see {@link dev.vt.overlay.translate}). Destinations change before the filter sees a packet, and
+ * sources after it.
  */
 final class NatRules {
     /** The name of the map that holds {@link Alias}es. */
@@ -52,16 +54,20 @@ final class NatRules {
                 List.of(
                         "type filter hook prerouting priority mangle; policy accept;",
                         fromTap + "ip daddr @members4" + mark,
+                        fromTap + "ip daddr " + ProcessAddress.IPV4_RANGE + mark,
                         fromTap + "ip daddr " + Ipv4Addresses.ALIASES + mark));
-        out.chain("destinations", destinations());
+        ProcessRules processes = new ProcessRules(input, out);
+        processes.write();
+        out.chain("destinations", destinations(processes));
         out.chain("outside", sources());
     }
 
-    private List<String> destinations() {
+    private List<String> destinations(ProcessRules processes) {
         List<String> rules = new ArrayList<>(List.of(
                 "type nat hook prerouting priority dstnat; policy accept;",
                 fromTranslator + "dnat ip6 to ip6 daddr map @translated",
                 fromTranslator + "dnat ip6 to ip6 saddr . ip6 daddr map @" + ALIASES));
+        rules.addAll(processes.entry());
         toNat64(rules, fromTranslator, input.scope().translatorPrefix());
         toNat64(rules, fromTap, Translation.PREFIX);
         return rules;

@@ -9,6 +9,7 @@ import dev.vt.api.node.NodeNetwork.RoutedPort;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.PrivateRanges;
+import dev.vt.overlay.address.ProcessAddress;
 import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.address.Translation;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ public final class Paths {
     private static final Ipv6Prefix GATEWAY = Translation.prefix(Ipv4Addresses.GATEWAY);
     private static final int MAIL = 25;
 
+    private final NodeNetwork network;
     private final Subnet subnet;
     private final boolean mail;
     private final Ipv6Prefix own;
@@ -42,6 +44,7 @@ public final class Paths {
     private record Target(Ipv6Prefix address, int port) {}
 
     public Paths(NodeNetwork network) {
+        this.network = network;
         this.subnet = Subnet.parse(network.subnet());
         this.own = Ipv6Prefix.parse(network.address());
         this.mail = Boolean.TRUE.equals(network.settings().mail());
@@ -78,7 +81,8 @@ public final class Paths {
         }
         Optional<Ipv6Prefix> member = Optional.of(to)
                 .filter(Translation.PREFIX::contains)
-                .flatMap(ipv4 -> members.member(Translation.extract(ipv4)));
+                .flatMap(ipv4 -> members.member(Translation.extract(ipv4)))
+                .or(() -> instanceBehind(from, to));
         if (member.isPresent()) {
             return decide(from, member.get(), port);
         }
@@ -110,6 +114,15 @@ public final class Paths {
         return allowances.contains(new Allowance(source.envId(), target.envId(), port))
                 ? Rule.NETWORK_POLICY
                 : Rule.OTHER_ENVIRONMENT;
+    }
+
+    /** Returns an instance of the process that an address stands for. The same rules apply to all of them. */
+    private Optional<Ipv6Prefix> instanceBehind(Ipv6Prefix from, Ipv6Prefix to) {
+        return Optional.ofNullable(envOf.get(from)).stream()
+                .flatMap(env -> ProcessAddress.usableBy(network, env.envId()).stream())
+                .filter(process -> process.is(to))
+                .map(process -> Ipv6Prefix.parse(process.members().getFirst().address()))
+                .findFirst();
     }
 
     private Rule outside(@Nullable Environment env, Ipv6Prefix to, int port) {

@@ -53,7 +53,7 @@ final class QueryAnswers {
         Matcher service = SERVICE.matcher(relative);
         Optional<Integer> port = service.matches() ? Optional.of(Integer.valueOf(service.group(1))) : Optional.empty();
         String target = service.matches() ? service.group(2) : relative;
-        if (!(zone.lookUp(client, target) instanceof Zone.Answer.Found(String name, Zone.Name found))
+        if (!(zone.lookUp(client, target) instanceof Zone.Answer.Found found)
                 || port.map(wanted -> !found.ports().contains(wanted)).orElse(false)) {
             // The apex exists, without addresses.
             if (!relative.isEmpty()) {
@@ -62,14 +62,16 @@ final class QueryAnswers {
             out.addRecord(authority(zone), Section.AUTHORITY);
             return out;
         }
-        List<String> addresses = rotated(found.addresses(), rotation);
-        List<String> ipv4Addresses = addresses.stream()
+        List<Zone.Address> chosen = rotated(found.addresses(), rotation);
+        List<String> addresses =
+                chosen.stream().map(address -> address.ipv6().address()).toList();
+        List<String> ipv4Addresses = chosen.stream()
                 .filter(_ -> ipv4)
-                .flatMap(address -> zone.members().ipv4(Ipv6Prefix.parse(address)).stream())
+                .flatMap(address -> address.ipv4().stream())
                 .toList();
         long ttl = zone.ttlSeconds();
         if (port.isPresent() && isAsked(question, Type.SRV)) {
-            Name host = absolute(name);
+            Name host = absolute(target);
             out.addRecord(new SRVRecord(question.getName(), DClass.IN, ttl, 0, 0, port.get(), host), Section.ANSWER);
             addresses.forEach(address -> out.addRecord(aaaa(host, address, ttl), Section.ADDITIONAL));
         }
@@ -115,8 +117,8 @@ final class QueryAnswers {
         return question.getType() == type || question.getType() == Type.ANY;
     }
 
-    private static List<String> rotated(List<String> addresses, int rotation) {
-        List<String> out = new ArrayList<>(addresses);
+    private static List<Zone.Address> rotated(List<Zone.Address> addresses, int rotation) {
+        List<Zone.Address> out = new ArrayList<>(addresses);
         if (!out.isEmpty()) {
             Collections.rotate(out, -Math.floorMod(rotation, out.size()));
         }

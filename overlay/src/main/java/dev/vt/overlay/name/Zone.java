@@ -6,6 +6,8 @@ import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.ProcessAddress;
+import dev.vt.overlay.address.Subnet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,22 +15,27 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The DNS names of a plan and their visibility. Immutable.
  *
- * <p>{@code <process>.<env>.<app>.<org>} resolves to the ready instances, and {@code <instance>.i} to one instance. A
- * name is visible only to clients that may reach it. Apps with the same name in two projects of an org share their DNS
- * names; a client then sees its own environment in preference to others that it may reach.
+ * <p>{@code <process>.<env>.<app>.<org>} resolves to the {@link ProcessAddress}, the same name below {@code instances} to
+ * the ready instances, and {@code <instance>.i} to one instance. An instance cannot connect to itself through a
+ * translated address, so it receives the ready instances for the name of its own process, or else itself.
+ *
+ * <p>A name is visible only to clients that may reach it. Apps with the same name in two projects of an org share their
+ * DNS names; a client then sees its own environment in preference to others that it may reach.
  */
 public final class Zone {
     /** The zone's name, without the trailing dot. */
     public static final String NAME = "vt.internal";
 
     /** The zone before the first plan. */
-    public static final Zone EMPTY = new Zone(List.of(), List.of(), Ipv4Addresses.NONE, 1, 1);
+    public static final Zone EMPTY = new Zone(List.of(), List.of(), List.of(), Ipv4Addresses.NONE, 1, 1);
 
     private final Ipv4Addresses members;
     private final long ttlSeconds;
@@ -42,24 +49,27 @@ public final class Zone {
      * The records of one name.
      *
      * @param envId the environment of the instances
-     * @param addresses the addresses of the ready instances
+     * @param instances the addresses of the ready instances
      * @param ports the ports that have {@code SRV} records
+     * @param process the address that other processes receive instead of the instances
      */
-    record Name(String envId, List<String> addresses, Set<Integer> ports) {
-        Name {
-            addresses = List.copyOf(addresses);
-            ports = Set.copyOf(ports);
-        }
-    }
+    private record Name(
+            String envId,
+            List<Ipv6Prefix> instances,
+            Set<Integer> ports,
+            @Nullable ProcessAddress process) {}
+
+    /** @param ipv4 absent if the target has no IPv4 address */
+    record Address(Ipv6Prefix ipv6, Optional<String> ipv4) {}
 
     /** The result of a lookup. */
     sealed interface Answer {
         /**
          * The name exists and is visible.
          *
-         * @param target the name, relative to the zone
+         * @param ports the ports that have {@code SRV} records
          */
-        record Found(String target, Name name) implements Answer {}
+        record Found(List<Address> addresses, Set<Integer> ports) implements Answer {}
 
         /** The name does not exist or is not visible to this client. */
         record Absent() implements Answer {}
@@ -68,6 +78,7 @@ public final class Zone {
     private Zone(
             List<Environment> environments,
             List<Allowance> allowances,
+            List<ProcessAddress> processes,
             Ipv4Addresses members,
             long ttlSeconds,
             long negativeTtlSeconds) {
@@ -76,18 +87,23 @@ public final class Zone {
         this.negativeTtlSeconds = negativeTtlSeconds;
         for (Environment env : environments) {
             envs.put(env.envId(), env);
-            Map<String, List<Member>> byProcess = new TreeMap<>();
             for (Member member : env.members()) {
-                envOf.put(Ipv6Prefix.parse(member.address()), env.envId());
-                byProcess
-                        .computeIfAbsent(member.process(), process -> new ArrayList<>())
-                        .add(member);
-                add(
-                        label(member.instanceId()) + ".i",
-                        new Name(env.envId(), List.of(member.address()), Set.copyOf(member.ports())));
+                Ipv6Prefix address = Ipv6Prefix.parse(member.address());
+                Set<Integer> ports = Set.copyOf(member.ports());
+                envOf.put(address, env.envId());
+                add(label(member.instanceId()) + ".i", new Name(env.envId(), List.of(address), ports, null));
+                if (env.envId().equals(Environment.VMS)) {
+                    List<Ipv6Prefix> running = member.ready() ? List.of(address) : List.of();
+                    add(member.process() + "." + env.label(), new Name(env.envId(), running, ports, null));
+                }
             }
-            byProcess.forEach((process, replicas) ->
-                    add(process + "." + env.label(), new Name(env.envId(), ready(replicas), ports(replicas))));
+        }
+        for (ProcessAddress process : processes) {
+            String name = process.process() + "."
+                    + Objects.requireNonNull(envs.get(process.envId())).label();
+            Set<Integer> ports = ports(process.members());
+            add(name, new Name(process.envId(), process.ready(), ports, process));
+            add("instances." + name, new Name(process.envId(), process.ready(), ports, null));
         }
         for (Allowance allowance : allowances) {
             reachable
@@ -97,9 +113,13 @@ public final class Zone {
     }
 
     public static Zone of(NodeNetwork network) {
+        Subnet subnet = Subnet.parse(network.subnet());
         return new Zone(
                 network.environments(),
                 network.allowances(),
+                network.environments().stream()
+                        .flatMap(env -> ProcessAddress.of(subnet, env).stream())
+                        .toList(),
                 Ipv4Addresses.of(network),
                 network.settings().dnsTtlS(),
                 network.settings().dnsNegativeTtlS());
@@ -112,14 +132,6 @@ public final class Zone {
     /** Replaces underscores, which host names may not contain (RFC 1123 section 2.1). */
     private static String label(String instanceId) {
         return instanceId.replace('_', '-').toLowerCase(Locale.ROOT);
-    }
-
-    private static List<String> ready(List<Member> members) {
-        return members.stream()
-                .filter(Member::ready)
-                .map(Member::address)
-                .sorted()
-                .toList();
     }
 
     private static Set<Integer> ports(List<Member> members) {
@@ -153,8 +165,21 @@ public final class Zone {
         return names.getOrDefault(name, List.of()).stream()
                 .filter(found -> mayReach(clientEnv, found.envId()))
                 .min(Comparator.comparing(found -> !found.envId().equals(clientEnv)))
-                .<Answer>map(found -> new Answer.Found(name, found))
+                .<Answer>map(found -> new Answer.Found(addresses(client, found), found.ports()))
                 .orElse(new Answer.Absent());
+    }
+
+    private List<Address> addresses(Ipv6Prefix client, Name name) {
+        ProcessAddress process = name.process();
+        if (process != null
+                && process.members().stream()
+                        .noneMatch(member -> Ipv6Prefix.parse(member.address()).equals(client))) {
+            return List.of(new Address(process.ipv6(), Optional.of(process.ipv4())));
+        }
+        List<Ipv6Prefix> instances = process != null && name.instances().isEmpty() ? List.of(client) : name.instances();
+        return instances.stream()
+                .map(address -> new Address(address, members.ipv4(address)))
+                .toList();
     }
 
     /** Returns whether the client's environment may reach IPv4 hosts outside the cluster. */

@@ -10,6 +10,7 @@ import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.overlay.Networks;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.ProcessAddress;
 import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.address.Translation;
 import dev.vt.overlay.translate.Translator;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -157,6 +159,65 @@ class Ipv4PacketsTest {
             assertThat(List.of(own.isEchoed(), other.isEchoed())).containsExactly(true, false);
         }
         assertThat(filter.traffic().get("env_a").flows()).as("external flows").isZero();
+    }
+
+    @Test
+    void theAddressOfAProcessLeadsToItsReadyInstances() throws Exception {
+        probe.echo(hosts.guestCommand("g2"), 90);
+        probe.echo(hosts.guestCommand("g3"), 90);
+        probe.listen(hosts.guestCommand("g2"), 92);
+        probe.listen(hosts.guestCommand("g3"), 93);
+        NodeNetwork first = network(List.of(), stack(Set.of(2)));
+        ProcessAddress db = ProcessAddress.usableBy(first, "env_a").getFirst();
+        for (String address : List.of(db.ipv6().address(), db.ipv4())) {
+            List<String> ports = List.of(address + "|92", address + "|93");
+            apply(first);
+            assertThat(TcpProbe.connect(hosts.guestCommand("g1"), "1.5", ports)).containsExactly(address + "|92");
+
+            try (TcpProbe.Connection open = probe.open(hosts.guestCommand("g1"), address, 90)) {
+                apply(network(List.of(), stack(Set.of(3))));
+                assertThat(TcpProbe.connect(hosts.guestCommand("g1"), "1.5", ports))
+                        .containsExactly(address + "|93");
+                assertThat(open.isEchoed())
+                        .as("a connection to a draining instance")
+                        .isTrue();
+            }
+
+            apply(network(List.of(), stack(Set.of(2, 3))));
+            assertThat(TcpProbe.connect(hosts.guestCommand("g1"), "1.5", ports))
+                    .as("two connections go to two instances")
+                    .hasSize(2);
+
+            apply(network(List.of(), stack(Set.of())));
+            assertThat(TcpProbe.connect(hosts.guestCommand("g1"), "0.5", ports)).isEmpty();
+        }
+    }
+
+    @Test
+    void policiesApplyToTheAddressOfAProcess() throws Exception {
+        probe.listen(hosts.guestCommand("g3"), 90, 91);
+        Environment[] envs = {env("a", null, true, 1), env("b", null, true, 3)};
+        ProcessAddress web =
+                ProcessAddress.of(Subnet.parse("fd00::/64"), envs[1]).getFirst();
+        List<String> open = List.of(web.ipv6().address() + "|90", web.ipv4() + "|90");
+        List<String> targets = new ArrayList<>(open);
+        targets.addAll(List.of(web.ipv6().address() + "|91", web.ipv4() + "|91"));
+        NodeNetwork isolated = network(List.of(), envs);
+        apply(isolated);
+        assertThat(reached(isolated, 1, targets)).isEmpty();
+
+        NodeNetwork allowed = network(List.of(new Allowance("env_a", "env_b", 90)), envs);
+        apply(allowed);
+
+        assertThat(reached(allowed, 1, targets)).containsExactlyInAnyOrderElementsOf(open);
+    }
+
+    /** Returns an environment in which guest 1 is the process web, and guests 2 and 3 are the process db. */
+    private static Environment stack(Set<Integer> ready) {
+        List<Member> members = IntStream.rangeClosed(1, 3)
+                .mapToObj(n -> new Member("g" + n, n == 1 ? "web" : "db", ipv6(n), ready.contains(n), List.of()))
+                .toList();
+        return new Environment("env_a", "a.app.org", true, true, members);
     }
 
     @Test

@@ -40,6 +40,9 @@ class NameServerTest {
     private static final Ipv6Prefix WEB = Ipv6Prefix.parse("fd00:0:0:0:101::1");
     private static final Ipv6Prefix JOBS = Ipv6Prefix.parse("fd00:0:0:0:102::1");
     private static final Ipv6Prefix STRANGER = Ipv6Prefix.parse("fd00:0:0:0:103::9");
+    /** Guests cache it, so it must be the same in every release. */
+    private static final String WEB_PROCESS = "fd00::1:bd23:2958:d92f";
+
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("::1");
 
     private final Zone zone = Zone.of(Networks.of(
@@ -62,7 +65,7 @@ class NameServerTest {
             List.of()));
 
     @Test
-    void aProcessIsItsReadyInstancesRotated() {
+    void anInstanceReceivesTheReadyInstancesOfItsOwnProcessRotated() {
         Set<List<String>> orders = new HashSet<>();
         for (int rotation = 0; rotation < 4; rotation++) {
             Message answer = ask(zone, WEB, "web.prod.shop.acme.vt.internal.", Type.AAAA, rotation);
@@ -75,6 +78,47 @@ class NameServerTest {
         assertThat(orders)
                 .containsExactlyInAnyOrder(
                         List.of(WEB.address(), "fd00::102:0:0:2"), List.of("fd00::102:0:0:2", WEB.address()));
+    }
+
+    @Test
+    void theAddressOfAnotherProcessDoesNotDependOnItsInstances() {
+        Member caller = new Member("inst_j", "jobs", JOBS.address(), true, List.of());
+        Zone before = zoneOf(caller, new Member("inst_1", "web", WEB.address(), true, List.of()));
+        Zone after = zoneOf(caller, new Member("inst_2", "web", STRANGER.address(), false, List.of()));
+
+        for (Zone each : List.of(before, after)) {
+            assertThat(addresses(ask(each, JOBS, "web.e.a.o.vt.internal.", Type.AAAA, 0)))
+                    .containsExactly(WEB_PROCESS);
+        }
+        assertThat(addresses(ask(before, JOBS, "instances.web.e.a.o.vt.internal.", Type.AAAA, 0)))
+                .containsExactly(WEB.address());
+        assertThat(addresses(ask(after, JOBS, "instances.web.e.a.o.vt.internal.", Type.AAAA, 0)))
+                .isEmpty();
+    }
+
+    @Test
+    void aProcessWithoutAReadyInstanceResolvesToTheInstanceThatAsks() {
+        Zone starting = zoneOf(new Member("inst_1", "web", WEB.address(), false, List.of()));
+
+        assertThat(addresses(ask(starting, WEB, "web.e.a.o.vt.internal.", Type.AAAA, 0)))
+                .containsExactly(WEB.address());
+    }
+
+    @Test
+    void aStandaloneVmResolvesToItsOwnAddress() {
+        List<Member> vms = List.of(
+                new Member("vm_1", "one", WEB.address(), true, List.of()),
+                new Member("vm_2", "two", JOBS.address(), true, List.of()));
+        Zone machines =
+                Zone.of(Networks.of(List.of(new Environment(Environment.VMS, "vm", true, true, vms)), List.of()));
+
+        assertThat(addresses(ask(machines, WEB, "two.vm.vt.internal.", Type.AAAA, 0)))
+                .containsExactly(JOBS.address());
+    }
+
+    private static Zone zoneOf(Member... members) {
+        return Zone.of(
+                Networks.of(List.of(new Environment("env_a", "e.a.o", true, true, List.of(members))), List.of()));
     }
 
     @Test
@@ -211,8 +255,8 @@ class NameServerTest {
                     Uplink.BOTH,
                     true);
 
-            assertThat(addresses(udp(server, query("web.e.a.o.vt.internal.")))).containsExactly(WEB.address());
-            assertThat(addresses(tcp(server, query("web.e.a.o.vt.internal.")))).containsExactly(WEB.address());
+            assertThat(addresses(udp(server, query("web.e.a.o.vt.internal.")))).containsExactly(WEB_PROCESS);
+            assertThat(addresses(tcp(server, query("web.e.a.o.vt.internal.")))).containsExactly(WEB_PROCESS);
             assertThat(udp(server, query("example.org.")).getRcode())
                     .as("no upstream")
                     .isEqualTo(Rcode.REFUSED);

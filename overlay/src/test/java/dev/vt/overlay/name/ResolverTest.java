@@ -91,8 +91,9 @@ class ResolverTest {
     @Test
     void aMemberHasAnIpv4AddressOnlyForClientsThatCanUseIt() throws IOException {
         resolver.use(zone(true), Uplink.BOTH, true);
-        assertThat(ask(CLIENT, true, PEER, Type.A)).isEqualTo("100.64.32.7");
-        assertThat(ask("100.64.16.1", true, PEER, Type.A)).isEqualTo("100.64.32.7");
+        assertThat(ask(CLIENT, true, "instances." + PEER, Type.A)).isEqualTo("100.64.32.7");
+        assertThat(ask(CLIENT, true, PEER, Type.A)).isEqualTo("242.174.135.121");
+        assertThat(ask("100.64.16.1", true, PEER, Type.A)).isEqualTo("242.174.135.121");
         assertThat(ask(CLIENT, false, PEER, Type.A)).as("an older init").isEmpty();
         assertThat(ask(CLIENT, false, "six.test.", Type.A)).as("an older init").isEmpty();
         assertThat(resolver.admit(InetAddress.ofLiteral("192.0.2.1"), true)).isEmpty();

@@ -45,7 +45,8 @@ import org.jdbi.v3.core.Handle;
 public final class NodeNetworks implements Sources.Networks {
     private static final String NAT_LABEL = "nat";
     /** The network treats standalone VMs as the instances of one environment, named {@code <name>.vm}. */
-    private static final NetworkFacts.Env VMS = new NetworkFacts.Env("vms", VmPlans.DOMAIN, Egress.INTERNET);
+    private static final NetworkFacts.Env VMS =
+            new NetworkFacts.Env(NodeNetwork.Environment.VMS, VmPlans.DOMAIN, Egress.INTERNET);
 
     private static final Set<String> AFFECT_ALL_NODES =
             Set.of("route", "config", "network_policy", "overlay_relay", "vm", "network");

@@ -1,0 +1,83 @@
+package dev.vt.overlay.filter;
+
+import dev.vt.api.node.NodeNetwork.Environment;
+import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.ProcessAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Generates the rules that direct each new connection for a {@link ProcessAddress} to one ready instance, in turn. The
+ * filter then sees that instance's address. Each environment has its own chain, so the names that another tenant
+ * chooses cannot affect it.
+ */
+final class ProcessRules {
+    private final FilterInput input;
+    private final NftText out;
+
+    ProcessRules(FilterInput input, NftText out) {
+        this.input = input;
+        this.out = out;
+    }
+
+    void write() {
+        input.network().environments().forEach(env -> out.chain(chain(env), rules(env)));
+        out.map("callers", "ipv6_addr : verdict", callers(input::ipv6));
+        out.map("callers4", "ipv4_addr : verdict", callers(input::ipv4));
+    }
+
+    /** Returns the rules for the hook that changes destinations. */
+    List<String> entry() {
+        String fromTap = "iifgroup " + input.scope().group() + " ";
+        return List.of(
+                fromTap + "ip6 daddr " + input.subnet().processes() + " ip6 saddr vmap @callers",
+                fromTap + "ip daddr " + ProcessAddress.IPV4_RANGE + " ip saddr vmap @callers4");
+    }
+
+    private List<String> rules(Environment env) {
+        List<String> rules = new ArrayList<>();
+        for (ProcessAddress process : ProcessAddress.usableBy(input.network(), env.envId())) {
+            List<Ipv6Prefix> ready = process.ready();
+            balance(
+                    rules,
+                    "ip6",
+                    process.ipv6().address(),
+                    ready.stream().map(Ipv6Prefix::address).toList());
+            balance(
+                    rules,
+                    "ip",
+                    process.ipv4(),
+                    ready.stream()
+                            .flatMap(address -> input.members().ipv4(address).stream())
+                            .toList());
+        }
+        // A dropped packet is not tracked, so its retransmission reaches an instance that has become ready meanwhile.
+        rules.add("drop");
+        return rules;
+    }
+
+    private static void balance(List<String> rules, String family, String address, List<String> instances) {
+        if (instances.isEmpty()) {
+            return;
+        }
+        String target = instances.size() == 1
+                ? instances.getFirst()
+                : IntStream.range(0, instances.size())
+                        .mapToObj(index -> index + " : " + instances.get(index))
+                        .collect(Collectors.joining(", ", "numgen inc mod " + instances.size() + " map { ", " }"));
+        rules.add(family + " daddr " + address + " dnat " + family + " to " + target);
+    }
+
+    private List<String> callers(Function<Environment, List<String>> addresses) {
+        return input.network().environments().stream()
+                .flatMap(env -> addresses.apply(env).stream().map(address -> address + " : goto " + chain(env)))
+                .toList();
+    }
+
+    private static String chain(Environment env) {
+        return "processes_" + env.envId();
+    }
+}
