@@ -1,5 +1,6 @@
-import { send, useList, useOrg, type Schema } from '../api';
+import { send, useGet, useList, useOrg, type Schema } from '../api';
 import { Action, Empty, Page, Table, Time } from '../ui';
+import { DeletionPlan } from './DeletionPlan';
 
 export default function Projects() {
   const { org_id, name: org } = useOrg();
@@ -41,11 +42,12 @@ export default function Projects() {
                 title={`Delete project ${name}`}
                 small
                 needs="admin"
-                disabled={apps.some((app) => app.project_id === project_id) && 'Delete its apps first'}
+                description={`Deletes ${name} with everything below. This cannot be undone.`}
+                preview={() => <ProjectContents org_id={org_id} project_id={project_id} />}
                 confirm={name}
-                command={() => ['vt', 'projects', 'delete', name, '--org', org]}
+                command={() => ['vt', 'projects', 'delete', name, '--cascade', '--org', org]}
                 run={(_, key) =>
-                  send('delete', '/v1/orgs/{org_id}/projects/{project_id}', { org_id, project_id }, { key })
+                  send('post', '/v1/orgs/{org_id}/projects/{project_id}/deletion', { org_id, project_id }, { key })
                 }
               />
             ),
@@ -59,4 +61,8 @@ export default function Projects() {
       />
     </Page>
   );
+}
+
+function ProjectContents(path: { org_id: string; project_id: string }) {
+  return <DeletionPlan plan={useGet('/v1/orgs/{org_id}/projects/{project_id}/deletion', path)} />;
 }

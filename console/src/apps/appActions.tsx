@@ -1,6 +1,7 @@
 import { navigate } from 'wouter-preact/use-browser-location';
-import { envHref, send, type EnvContext } from '../api';
+import { envHref, orgHref, send, useGet, type EnvContext } from '../api';
 import { Action, type Words } from '../ui';
+import { DeletionPlan } from './DeletionPlan';
 
 export type AppContext = Omit<EnvContext, 'env'>;
 
@@ -36,21 +37,25 @@ export function CreateEnv({ context, small }: Props) {
   );
 }
 
-/** Deletes an app that has no environments. */
 export function DeleteApp({ context, small }: Props) {
   const { org, app } = context;
+  const path = { org_id: org.org_id, app_id: app.id };
   return (
     <Action
       label="Delete app"
       variant="danger"
       small={small}
       needs="developer"
-      description={`Deletes ${app.name} and its releases. This cannot be undone.`}
+      description={`Deletes ${app.name} with everything below. This cannot be undone.`}
+      preview={() => <AppContents {...path} />}
       confirm={app.name}
-      command={() => ['vt', 'apps', 'delete', app.name, projectFlags(context)]}
-      run={(_, key) =>
-        send('delete', '/v1/orgs/{org_id}/apps/{app_id}', { org_id: org.org_id, app_id: app.id }, { key })
-      }
+      command={() => ['vt', 'apps', 'delete', app.name, '--cascade', projectFlags(context)]}
+      run={(_, key) => send('post', '/v1/orgs/{org_id}/apps/{app_id}/deletion', path, { key })}
+      onDone={() => navigate(orgHref(org, '/apps'))}
     />
   );
+}
+
+function AppContents(path: { org_id: string; app_id: string }) {
+  return <DeletionPlan plan={useGet('/v1/orgs/{org_id}/apps/{app_id}/deletion', path)} />;
 }

@@ -1,8 +1,9 @@
 import { navigate } from 'wouter-preact/use-browser-location';
-import { envHref, envFlags, orgHref, send, useList } from '../../api';
-import { Action, Command, KeyValues, plural, Section, Time } from '../../ui';
+import { envHref, orgHref, send, useGet } from '../../api';
+import { Action, KeyValues, plural, Section, Time } from '../../ui';
 import { appFlags, CreateEnv, projectFlags } from '../appActions';
 import { envPath, guarded, type EnvProps } from '../context';
+import { DeletionPlan } from '../DeletionPlan';
 
 export function Settings({ context }: EnvProps) {
   const { project, app, env } = context;
@@ -139,41 +140,24 @@ function EditApp({ context }: EnvProps) {
   );
 }
 
-/** The API deletes only an environment without routes and volumes. Routes are deleted with it; volumes hold data and are not. */
 function DeleteEnv({ context }: EnvProps) {
   const { org, app, env } = context;
-  const { org_id } = org;
-  const routes = useList('/v1/orgs/{org_id}/envs/{env_id}/routes', envPath(context)).data;
-  const volumes = useList('/v1/orgs/{org_id}/volumes', { org_id }, { query: { env_id: env.id } }).data;
-  const attachments = useList('/v1/orgs/{org_id}/envs/{env_id}/attachments', envPath(context)).data;
-
-  async function run(key: string) {
-    for (const { id: route_id } of routes ?? []) {
-      await send('delete', '/v1/orgs/{org_id}/routes/{route_id}', { org_id, route_id }, { key: `${key}.${route_id}` });
-    }
-    return send('delete', '/v1/orgs/{org_id}/envs/{env_id}', envPath(context), { key });
-  }
-
   return (
     <Action
       label="Delete environment"
       variant="danger"
       needs={guarded(context)}
-      disabled={
-        !routes ||
-        !attachments ||
-        !volumes ||
-        (attachments.length > 0 && 'Detach its volumes first') ||
-        (volumes.length > 0 && 'Delete its volumes first')
-      }
-      description={`Deletes ${app.name} / ${env.name} with its secrets and ${plural(routes?.length ?? 0, 'route')}, and stops its instances. This cannot be undone.`}
-      preview={() =>
-        routes?.map(({ id }) => <Command key={id} words={['vt', 'routes', 'delete', id, envFlags(context)]} />)
-      }
+      disabled={env.protected && 'Remove its protection first'}
+      description={`Deletes ${app.name} / ${env.name} with everything below, and stops its instances. This cannot be undone.`}
+      preview={() => <EnvContents {...envPath(context)} />}
       confirm={env.name}
-      command={() => ['vt', 'envs', 'delete', env.name, appFlags(context)]}
-      run={(_, key) => run(key)}
+      command={() => ['vt', 'envs', 'delete', env.name, '--cascade', appFlags(context)]}
+      run={(_, key) => send('post', '/v1/orgs/{org_id}/envs/{env_id}/deletion', envPath(context), { key })}
       onDone={() => navigate(orgHref(org, '/apps'))}
     />
   );
+}
+
+function EnvContents(path: { org_id: string; env_id: string }) {
+  return <DeletionPlan plan={useGet('/v1/orgs/{org_id}/envs/{env_id}/deletion', path)} />;
 }

@@ -1,6 +1,5 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.GoldenCases.E;
 import static dev.vt.cli.GoldenCases.O;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,12 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CascadeTest {
     private static final String APP = O + "/apps/" + Fixtures.APP;
-    private static final List<String> ORDER = List.of(
-            O + "/routes/" + Fixtures.ROUTE,
-            O + "/attachments/" + Fixtures.ATTACHMENT,
-            O + "/volumes/" + Fixtures.VOLUME,
-            E,
-            APP);
 
     @TempDir
     Path home;
@@ -28,10 +21,17 @@ class CascadeTest {
 
     @BeforeEach
     void start() throws IOException {
-        api = new StubApi()
-                .on("GET " + E + "/routes", Fixtures.page(Fixtures.route()))
-                .on("GET " + O + "/volumes", Fixtures.page(Fixtures.volume("in_use", Fixtures.attachment())));
-        ORDER.forEach(path -> GoldenCases.changed(api, "DELETE " + path, "delete", "null"));
+        api = new StubApi().on("GET " + APP + "/deletion", plan(false));
+        GoldenCases.changed(api, "POST " + APP + "/deletion", "apps.delete_cascade", "null");
+    }
+
+    private static String plan(boolean isProtected) {
+        return """
+                {"steps": [
+                  {"kind": "route", "id": "%s", "name": "shop.example.com:443", "note": "", "is_protected": false},
+                  {"kind": "volume", "id": "%s", "name": "shop-prod-data", "note": "20Gi, with its data", "is_protected": false},
+                  {"kind": "env", "id": "%s", "name": "shop@prod", "note": "", "is_protected": %s},
+                  {"kind": "app", "id": "%s", "name": "shop", "note": "", "is_protected": false}]}""".formatted(Fixtures.ROUTE, Fixtures.VOLUME, Fixtures.ENV, isProtected, Fixtures.APP);
     }
 
     @AfterEach
@@ -44,16 +44,13 @@ class CascadeTest {
     }
 
     private List<String> deleted() {
-        return api.calls().stream()
-                .filter(call -> call.startsWith("DELETE "))
-                .map(call -> call.replaceAll("^DELETE |\\?.*", ""))
-                .toList();
+        return api.calls().stream().filter(call -> !call.startsWith("GET ")).toList();
     }
 
     @Test
-    void childrenAreDeletedBeforeTheirParents() {
+    void aCascadeIsOneRequest() {
         assertThat(vt("apps delete shop --cascade --yes").exit()).isZero();
-        assertThat(deleted()).isEqualTo(ORDER);
+        assertThat(deleted()).singleElement().asString().startsWith("POST " + APP + "/deletion");
     }
 
     @Test
@@ -67,7 +64,7 @@ class CascadeTest {
 
     @Test
     void aProtectedEnvironmentStopsTheCascadeBeforeItStarts() {
-        api.on("GET " + APP + "/envs", Fixtures.page(Fixtures.env(Fixtures.ENV, "prod", true)));
+        api.on("GET " + APP + "/deletion", plan(true));
 
         assertThat(vt("apps delete shop --cascade --yes").err()).contains("vt envs unprotect " + Fixtures.ENV);
         assertThat(deleted()).isEmpty();

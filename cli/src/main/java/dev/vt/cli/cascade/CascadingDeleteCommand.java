@@ -13,7 +13,6 @@ import dev.vt.cli.output.Text;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.ResourceType;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,16 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The {@code delete} command of projects, apps and environments. A cascade is not atomic: if it is interrupted, the same
- * command deletes the rest.
- */
+/** The {@code delete} command of projects, apps and environments. */
 @Command(name = "delete", description = "Delete a resource")
 @SuppressWarnings("NullAway.Init")
 public final class CascadingDeleteCommand extends VtCommand {
-    /** How long a volume may remain in use after it was detached: the longest stop grace period, and a margin. */
-    private static final int MAX_STOP_SECONDS = 360;
-
     private final ResourceType type;
 
     @Parameters(paramLabel = "ID", description = "Name or ID")
@@ -55,7 +48,7 @@ public final class CascadingDeleteCommand extends VtCommand {
     protected int run(Session session) {
         Doc item = DescribeCommand.find(session, type, id);
         if (dryRun) {
-            printPlan(session, new DeletePlan(session, type.singular(), item).steps());
+            printPlan(session, DeletePlan.read(session, path(session, item)).steps());
             return 0;
         }
         String subject = type.words() + " " + item.str("name");
@@ -73,8 +66,7 @@ public final class CascadingDeleteCommand extends VtCommand {
     private Doc deleteEmpty(Session session, Doc item, String subject) {
         Confirm.byTyping(session, item.str("name"), "delete " + subject);
         try {
-            String path = type.itemBase().apply(session.target()) + "/" + item.str("id");
-            return session.change("DELETE", path, null, "deleting " + subject);
+            return session.change("DELETE", path(session, item), null, "deleting " + subject);
         } catch (CliException e) {
             if (!e.error().code().equals("has_children")) {
                 throw e;
@@ -86,11 +78,10 @@ public final class CascadingDeleteCommand extends VtCommand {
 
     private CliError withBlockers(Session session, Doc item, CliError error) {
         try {
-            List<String> contents = new DeletePlan(session, type.singular(), item)
-                    .steps().stream()
-                            .filter(step -> !step.id().equals(item.str("id")))
-                            .map(Step::label)
-                            .toList();
+            List<String> contents = DeletePlan.read(session, path(session, item)).steps().stream()
+                    .filter(step -> !step.id().equals(item.str("id")))
+                    .map(Step::label)
+                    .toList();
             return contents.isEmpty() ? error : error.withWhy("it contains " + Names.some(contents.reversed()));
         } catch (CliException unreadable) {
             return error;
@@ -98,48 +89,19 @@ public final class CascadingDeleteCommand extends VtCommand {
     }
 
     private Doc deleteAll(Session session, Doc item, String subject) {
-        DeletePlan plan = new DeletePlan(session, type.singular(), item);
-        if (!plan.protectedEnvs().isEmpty()) {
-            Doc env = plan.protectedEnvs().getFirst();
-            throw new CliException(CliError.of(
-                    "conflict",
-                    5,
-                    "invalid_state",
-                    "environment " + env.str("name") + " is protected; nothing was deleted",
-                    "vt envs unprotect " + env.str("id")));
-        }
+        DeletePlan plan = DeletePlan.read(session, path(session, item));
+        plan.refusal().ifPresent(error -> {
+            throw new CliException(error);
+        });
         if (!session.globals().isJson()) {
             print(session.err(), plan.steps());
         }
         Confirm.byTyping(session, item.str("name"), "delete " + subject + " and everything in it");
-        Doc response = Doc.NULL;
-        for (Step step : plan.steps()) {
-            response = delete(session, step);
-            if (!step.id().equals(item.str("id"))) {
-                session.note("deleted " + step.label());
-            }
-        }
-        return response;
+        return session.change("POST", path(session, item) + "/deletion", null, "deleting " + subject);
     }
 
-    private static Doc delete(Session session, Step step) {
-        String path = step.path(session.target().orgPath());
-        for (int waited = 0; ; waited++) {
-            try {
-                return session.api()
-                        .mutate("DELETE", path, null, session.idempotencyKey(step.id()), "deleting " + step.label());
-            } catch (CliException e) {
-                if (!e.error().code().equals("volume_in_use") || waited == MAX_STOP_SECONDS) {
-                    throw e;
-                }
-            }
-            if (waited == 0) {
-                session.note("waiting for the instance that uses " + step.label() + " to stop");
-            }
-            if (!session.pause(Duration.ofSeconds(1))) {
-                throw new CliException(CliError.interrupted().withFix("repeat the command to delete the rest"));
-            }
-        }
+    private String path(Session session, Doc item) {
+        return type.itemBase().apply(session.target()) + "/" + item.str("id");
     }
 
     private static void printPlan(Session session, List<Step> steps) {
@@ -152,7 +114,7 @@ public final class CascadingDeleteCommand extends VtCommand {
     private static void print(PrintStream out, List<Step> steps) {
         out.println("Plan: delete " + steps.size() + (steps.size() == 1 ? " resource" : " resources"));
         for (Step step : steps) {
-            out.println(Text.safe("  - " + step.label() + (step.note().isEmpty() ? "" : " (" + step.note() + ")")));
+            out.println(Text.safe("  - " + step.line()));
         }
     }
 }

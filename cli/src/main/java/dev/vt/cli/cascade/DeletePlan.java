@@ -1,101 +1,46 @@
 package dev.vt.cli.cascade;
 
 import dev.vt.cli.core.Session;
-import dev.vt.cli.http.ApiClient;
-import dev.vt.cli.json.Doc;
-import dev.vt.cli.output.Text;
-import java.util.ArrayList;
+import dev.vt.cli.error.CliError;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** Lists the deletions that empty a project, an app or an environment, in the order that the server accepts them. */
-final class DeletePlan {
-    /**
-     * One deletion.
-     *
-     * @param note what else it affects; may be empty
-     */
-    record Step(String kind, String id, String name, String note) {
-        String path(String orgPath) {
-            return orgPath + "/" + kind + "s/" + id + (kind.equals("attachment") ? "?drain=true" : "");
-        }
-
-        String label() {
+/**
+ * The server's list of what a cascade deletes.
+ *
+ * @param steps in order; the last one is the resource itself
+ */
+public record DeletePlan(List<Step> steps) {
+    /** @param note what else the deletion affects; may be empty */
+    public record Step(String kind, String id, String name, String note, boolean isProtected) {
+        public String label() {
             return kind + " " + name;
         }
-    }
 
-    private final Session session;
-    private final String org;
-    private final List<Step> steps = new ArrayList<>();
-    private final List<Doc> protectedEnvs = new ArrayList<>();
-    private @Nullable List<Doc> volumes;
-
-    /** @param kind {@code project}, {@code app} or {@code env} */
-    DeletePlan(Session session, String kind, Doc item) {
-        this.session = session;
-        this.org = session.target().orgPath();
-        switch (kind) {
-            case "project" -> addProject(item);
-            case "app" -> addApp(item);
-            default -> addEnv(item, item.str("name"));
+        public String line() {
+            return label() + (note.isEmpty() ? "" : " (" + note + ")");
         }
     }
 
-    /** The last step deletes the resource itself. */
-    List<Step> steps() {
-        return List.copyOf(steps);
+    public DeletePlan {
+        steps = List.copyOf(steps);
     }
 
-    List<Doc> protectedEnvs() {
-        return List.copyOf(protectedEnvs);
+    /** @param path the API path of a project, an app or an environment */
+    public static DeletePlan read(Session session, String path) {
+        return session.api().get(path + "/deletion", "planning the deletion").as(DeletePlan.class);
     }
 
-    private void addProject(Doc project) {
-        list(ApiClient.path(org + "/apps", "project_id", project.str("id"))).forEach(this::addApp);
-        steps.add(new Step("project", project.str("id"), project.str("name"), ""));
-    }
-
-    private void addApp(Doc app) {
-        for (Doc env : list(org + "/apps/" + app.str("id") + "/envs")) {
-            addEnv(env, app.str("name") + "@" + env.str("name"));
-        }
-        steps.add(new Step("app", app.str("id"), app.str("name"), "with its releases"));
-    }
-
-    private void addEnv(Doc env, String name) {
-        String id = env.str("id");
-        if (env.flag("protected")) {
-            protectedEnvs.add(env);
-        }
-        for (Doc route : list(org + "/envs/" + id + "/routes")) {
-            String address = route.str("hostname") + ":" + route.str("listen_port") + route.str("path_prefix");
-            steps.add(new Step("route", route.str("id"), address, ""));
-        }
-        if (volumes == null) {
-            volumes = list(org + "/volumes");
-        }
-        for (Doc volume : volumes) {
-            boolean owned = volume.str("env_id").equals(id);
-            if (volume.str("attachment.env_id").equals(id)) {
-                steps.add(new Step(
-                        "attachment",
-                        volume.str("attachment.id"),
-                        "of " + volume.str("name"),
-                        owned ? "" : "the volume remains"));
-            }
-            if (owned) {
-                steps.add(new Step(
-                        "volume",
-                        volume.str("id"),
-                        volume.str("name"),
-                        Text.size(volume.number("size_bytes")) + ", with its data"));
-            }
-        }
-        steps.add(new Step("env", id, name, "with its instances and secrets"));
-    }
-
-    private List<Doc> list(String path) {
-        return session.api().list(path, "planning the deletion");
+    /** Returns the error with which the server would refuse the cascade. */
+    public Optional<CliError> refusal() {
+        return steps.stream()
+                .filter(Step::isProtected)
+                .findFirst()
+                .map(env -> CliError.of(
+                        "conflict",
+                        5,
+                        "invalid_state",
+                        "environment " + env.name() + " is protected; nothing was deleted",
+                        "vt envs unprotect " + env.id()));
     }
 }

@@ -1,4 +1,4 @@
-/** Deletes a project, an app or an environment together with its contents, one API request per resource. */
+/** Deletes a project, an app or an environment together with its contents. */
 @NullMarked
 package dev.vt.cli.cascade;
 

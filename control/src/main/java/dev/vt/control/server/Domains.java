@@ -12,6 +12,7 @@ import dev.vt.control.cluster.membership.Maintenance;
 import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.compute.ha.FenceHook;
 import dev.vt.control.deploy.DeployDomain;
+import dev.vt.control.deploy.deletion.DeletionFeature;
 import dev.vt.control.deploy.imageretention.ImageRetention;
 import dev.vt.control.deploy.progress.DeployProgressFeature;
 import dev.vt.control.fleet.FleetDomain;
@@ -201,6 +202,12 @@ final class Domains {
         all.add(new BackupPolicyFeature(cluster.context.mutations(), backups));
         all.addAll(pausedDuringRecovery(
                 List.of(compute.placement, new DeployProgressFeature(cluster.context, compute.placement))));
+        all.add(new DeletionFeature(
+                cluster.context,
+                apps,
+                network.routes,
+                storage.volumes,
+                all.stream().flatMap(feature -> feature.endpoints().stream()).toList()));
         all.add(browserCli);
         all.add(new OverviewFeature(
                 cluster.context.state(),

@@ -3,6 +3,7 @@ package dev.vt.control.apps.app;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,6 +14,11 @@ public final class Apps extends ResourceQueries<App> {
 
     public Apps(StateReader state) {
         super(state, App.TYPE);
+    }
+
+    /** Returns the undeleted apps of a project, oldest first. */
+    public List<App> of(String projectId) {
+        return select("project_id = ? AND deleted_at IS NULL", projectId);
     }
 
     /** Returns the names of these apps by id, including deleted ones. */

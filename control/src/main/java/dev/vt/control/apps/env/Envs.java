@@ -16,6 +16,11 @@ public final class Envs extends ResourceQueries<Env> {
         super(state, Env.TYPE);
     }
 
+    /** Returns the undeleted environments of an app, oldest first. */
+    public List<Env> of(String appId) {
+        return select("app_id = ? AND deleted_at IS NULL", appId);
+    }
+
     /** Applies {@link Protection#requireAdmin} to each environment of an app. */
     public void requireAdminOfApp(Call call, String appId, String what) {
         state.read(handle -> handle.createQuery(

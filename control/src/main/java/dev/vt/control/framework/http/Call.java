@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A request that has passed routing, authentication and authorization. Used only by the connection's thread. */
@@ -51,6 +53,20 @@ public final class Call {
         this.remoteAddress = remoteAddress;
         this.limits = limits;
         this.bodySource = bodySource;
+    }
+
+    /**
+     * Returns a call of another endpoint by the same caller, without a body, an idempotency key or {@code If-Match}. The
+     * gate has not checked it.
+     *
+     * @param flags the query parameters that are true
+     */
+    public Call nested(Endpoint other, Map<String, String> parameters, Set<String> flags) {
+        Map<String, String> remaining = new HashMap<>(headers);
+        remaining.keySet().removeAll(Set.of("idempotency-key", "if-match"));
+        Map<String, List<String>> set = flags.stream().collect(Collectors.toMap(flag -> flag, flag -> List.of("true")));
+        return new Call(
+                other, requestId, caller, path, parameters, set, remaining, remoteAddress, limits, () -> new byte[0]);
     }
 
     public Endpoint endpoint() {

@@ -1,6 +1,7 @@
 package dev.vt.control.iam.auth;
 
 import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
@@ -8,6 +9,7 @@ import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,6 +62,13 @@ public final class Permissions {
             }
             case Access.InOrg(String scope) -> inOrg(endpoint, scope, caller, path, owners);
         };
+    }
+
+    /** For an endpoint that needs a scope besides the one in its access rule. */
+    public static void requireScope(Call call, String scope) {
+        if (!call.caller().mayInOrg(call.org().orgId(), scope)) {
+            throw new ProblemException(insufficient(scope).orElseThrow());
+        }
     }
 
     private static Optional<Problem> inOrg(

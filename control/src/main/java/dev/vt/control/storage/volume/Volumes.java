@@ -188,6 +188,17 @@ public final class Volumes {
                 attachments(envId)));
     }
 
+    /** Returns the undeleted volumes that belong to an environment or are attached in it, sorted by id. */
+    public List<Volume> ownedOrAttached(String envId) {
+        return state.read(handle -> handle.createQuery("""
+                        SELECT * FROM volumes WHERE deleted_at IS NULL AND (env_id = :env
+                          OR id IN (SELECT volume_id FROM attachments WHERE env_id = :env AND deleted_at IS NULL))
+                        ORDER BY id""")
+                .bind("env", envId)
+                .map((row, context) -> of(handle, row))
+                .list());
+    }
+
     /** Returns the nodes and their pools as candidate homes, sorted by id. */
     List<HomeNodePlanner.Candidate> candidates() {
         return state.read(handle -> {

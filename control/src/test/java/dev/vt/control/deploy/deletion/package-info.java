@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.deploy.deletion;
+
+import org.jspecify.annotations.NullMarked;
