@@ -203,6 +203,9 @@ final class DeployWriter {
                 .id("deploy", id)
                 .resource(id)
                 .started("deploy", id);
+        if (!request.admin()) {
+            routes.refuseJoining(draft, env, plan.routes());
+        }
         supersedeGated(draft, env, id);
         if (gate == null) {
             apply(draft, env, release, plan, id);

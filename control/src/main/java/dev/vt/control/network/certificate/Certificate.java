@@ -4,6 +4,7 @@ import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.network.route.Route;
+import dev.vt.control.network.route.Routes;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
@@ -46,10 +47,12 @@ record Certificate(AggregateRow row, String hostname, CertificateState state, lo
                 .findOne();
     }
 
-    static Optional<Certificate> find(Handle handle, String envId, String hostname) {
-        return handle.createQuery(
-                        "SELECT * FROM certificates WHERE hostname = :hostname AND env_id = :env AND deleted_at IS NULL")
-                .bind("env", envId)
+    /** Returns the certificate that all environments of an org share for a hostname. */
+    static Optional<Certificate> find(Handle handle, String orgId, String hostname) {
+        return handle.createQuery("""
+                        SELECT * FROM certificates WHERE hostname = :hostname AND org_id = :org AND deleted_at IS NULL
+                        ORDER BY id DESC LIMIT 1""")
+                .bind("org", orgId)
                 .bind("hostname", hostname)
                 .map((row, context) -> of(row))
                 .findOne();
@@ -59,8 +62,9 @@ record Certificate(AggregateRow row, String hostname, CertificateState state, lo
         return row.id();
     }
 
-    String envId() {
-        return Objects.requireNonNull(row.envId());
+    /** Returns the served routes of the hostname, oldest first. */
+    List<Route> routes(Handle handle) {
+        return Routes.http(handle, Objects.requireNonNull(row.orgId()), hostname);
     }
 
     AggregateKey key() {
@@ -93,7 +97,7 @@ record Certificate(AggregateRow row, String hostname, CertificateState state, lo
                 null,
                 0);
         Certificate created = new Certificate(row, hostname, CertificateState.NEW, 0, 0);
-        draft.race(new Precondition.Claim("certificate", of.envId() + "/" + hostname, created.key()));
+        draft.race(new Precondition.Claim("certificate", of.orgId() + "/" + hostname, created.key()));
         created.append(draft, new CertificateEvent.Created(hostname));
         return created;
     }

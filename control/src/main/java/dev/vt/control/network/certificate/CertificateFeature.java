@@ -104,8 +104,8 @@ public final class CertificateFeature implements Feature, RouteCertificates {
     }
 
     @Override
-    public Optional<Unavailable> unavailable(Handle handle, String envId, String hostname) {
-        Certificate certificate = Certificate.find(handle, envId, hostname).orElse(null);
+    public Optional<Unavailable> unavailable(Handle handle, String orgId, String hostname) {
+        Certificate certificate = Certificate.find(handle, orgId, hostname).orElse(null);
         if (certificate == null) {
             return Optional.of(new Unavailable(false, "the certificate is being issued"));
         }

@@ -21,6 +21,7 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.network.certificate.CertificateEvent.Source;
 import dev.vt.control.network.route.Route;
+import dev.vt.control.network.route.RouteDefinition;
 import dev.vt.control.network.route.Routes;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -33,10 +34,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP endpoints of certificates. A certificate is addressed by its environment and hostname. */
+/** The HTTP endpoints of certificates. A certificate is addressed by its hostname and any environment with a route for it. */
 final class CertificateHandlers {
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/certificates";
     private static final String ITEM = PATH + "/{hostname}";
@@ -100,24 +102,34 @@ final class CertificateHandlers {
         Env env = env(call);
         Issuer.Policy policy = policies.get();
         return state.read(handle -> ListQuery.of("certificates")
-                .in(call.org())
-                .equal("env_id", env.id())
+                // The row can belong to another environment, which a token that is bound to this one must not exclude.
+                .equal("org_id", call.org().orgId())
+                .in("hostname", hostnames(handle, env))
                 .filter(call, "hostname")
                 .live()
                 .page(call, handle, (row, context) -> json(handle, Certificate.of(row), policy)));
     }
 
+    private static Set<String> hostnames(Handle handle, Env env) {
+        return Routes.inEnvs(handle, List.of(env.id())).stream()
+                .map(Route::definition)
+                .filter(RouteDefinition::http)
+                .map(RouteDefinition::hostname)
+                .collect(Collectors.toSet());
+    }
+
     private Reply get(Call call) {
-        Env env = env(call);
         String hostname = hostname(call);
-        return Reply.resource(state.read(handle -> Certificate.find(handle, env.id(), hostname))
-                .flatMap(found -> read(found.id()))
-                .orElseThrow(() -> noRoute(hostname)));
+        route(call, env(call));
+        return Reply.resource(
+                state.read(handle -> Certificate.find(handle, call.org().orgId(), hostname))
+                        .flatMap(found -> read(found.id()))
+                        .orElseThrow(() -> noRoute(hostname)));
     }
 
     private Reply upload(Call call) {
         Env env = env(call);
-        Protection.requireAdmin(call, env, "uploading a certificate");
+        requireAdminIfProtected(call, env, "uploading a certificate");
         Upload body = call.body(Upload.class);
         new Checks()
                 .required("/certificate", body.certificate())
@@ -144,7 +156,7 @@ final class CertificateHandlers {
     private Reply renew(Call call, boolean manage) {
         Env env = env(call);
         if (manage) {
-            Protection.requireAdmin(call, env, "replacing an uploaded certificate");
+            requireAdminIfProtected(call, env, "replacing an uploaded certificate");
         }
         return mutations.run(
                 call,
@@ -163,10 +175,9 @@ final class CertificateHandlers {
     /** The certificate of the request's hostname; created here if the reconciler has not seen the route yet. */
     private Certificate target(Draft draft, Call call, Env env) {
         String hostname = hostname(call);
-        Route route = state.read(handle -> Routes.http(handle, env.id(), hostname)).stream()
-                .findFirst()
-                .orElseThrow(() -> noRoute(hostname));
-        Certificate certificate = state.read(handle -> Certificate.find(handle, env.id(), hostname))
+        Route route = route(call, env);
+        Certificate certificate = state.read(
+                        handle -> Certificate.find(handle, call.org().orgId(), hostname))
                 .orElse(null);
         if (certificate == null) {
             certificate = Certificate.create(draft, route);
@@ -177,6 +188,29 @@ final class CertificateHandlers {
                 .id("certificate", certificate.id())
                 .resource(certificate.id());
         return certificate;
+    }
+
+    /** Returns the environment's oldest route for the request's hostname. */
+    private Route route(Call call, Env env) {
+        return routes(call).stream()
+                .filter(route -> env.id().equals(route.row().envId()))
+                .findFirst()
+                .orElseThrow(() -> noRoute(hostname(call)));
+    }
+
+    private List<Route> routes(Call call) {
+        String hostname = hostname(call);
+        return state.read(handle -> Routes.http(handle, call.org().orgId(), hostname));
+    }
+
+    /** A change of the certificate affects every environment that shares the hostname. */
+    private void requireAdminIfProtected(Call call, Env env, String what) {
+        Protection.requireAdmin(call, env, what);
+        route(call, env);
+        List<String> users = routes(call).stream()
+                .map(route -> Objects.requireNonNull(route.row().envId()))
+                .toList();
+        state.read(handle -> Envs.withIds(handle, users)).forEach(user -> Protection.requireAdmin(call, user, what));
     }
 
     private static void changed(Draft draft, Call call, Certificate certificate, String summary) {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * calls.
  */
 final class CertificateReconciler implements Reconciler {
-    private record Name(@Nullable String envId, @Nullable String hostname) {}
+    private record Name(@Nullable String orgId, @Nullable String hostname) {}
 
     private final StateReader state;
     private final SystemMutations system;
@@ -73,10 +74,12 @@ final class CertificateReconciler implements Reconciler {
 
     @Override
     public ReconcileReport reconcile() {
-        Map<Name, Route> wanted = new LinkedHashMap<>();
-        state.read(Routes::http)
-                .forEach(route -> wanted.putIfAbsent(
-                        new Name(route.row().envId(), route.definition().hostname()), route));
+        Map<Name, List<Route>> wanted = state.read(Routes::http).stream()
+                .collect(Collectors.groupingBy(
+                        route ->
+                                new Name(route.row().orgId(), route.definition().hostname()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
         List<Certificate> existing = state.read(Certificate::all);
         if (wanted.isEmpty() && existing.isEmpty()) {
             return ReconcileReport.NOTHING;
@@ -84,8 +87,9 @@ final class CertificateReconciler implements Reconciler {
         Issuer.Policy policy = policies.get();
         List<SystemMutations.Outcome> outcomes = new ArrayList<>();
         for (Certificate certificate : existing) {
-            if (wanted.remove(new Name(certificate.envId(), certificate.hostname())) == null) {
-                outcomes.add(change(certificate, this::deleteIfUnused));
+            List<Route> routes = wanted.remove(new Name(certificate.row().orgId(), certificate.hostname()));
+            if (routes == null || !isUsedByItsEnv(certificate, routes)) {
+                outcomes.add(change(certificate, this::deleteOrTransfer));
             } else if (Issuer.Policy.isLocal(certificate.hostname())) {
                 Issuer issuer = policy.issuer(certificate.hostname());
                 if (CertificatePlanner.isDue(certificate.state(), issuer, clock.instant())
@@ -94,7 +98,9 @@ final class CertificateReconciler implements Reconciler {
                 }
             }
         }
-        wanted.values().forEach(route -> outcomes.add(system.asSystem(name(), draft -> createIfAbsent(draft, route))));
+        wanted.values()
+                .forEach(routes ->
+                        outcomes.add(system.asSystem(name(), draft -> createIfAbsent(draft, routes.getFirst()))));
         return ReconcileReport.of(existing.size(), outcomes);
     }
 
@@ -106,21 +112,41 @@ final class CertificateReconciler implements Reconciler {
     }
 
     private void createIfAbsent(Draft draft, Route route) {
-        String envId = Objects.requireNonNull(route.row().envId());
+        String orgId = Objects.requireNonNull(route.row().orgId());
         String hostname = Objects.requireNonNull(route.definition().hostname());
-        if (state.read(handle -> Certificate.find(handle, envId, hostname)).isEmpty()) {
+        if (state.read(handle -> Certificate.find(handle, orgId, hostname)).isEmpty()) {
             Certificate.create(draft, route);
         }
     }
 
-    private void deleteIfUnused(Draft draft, Certificate certificate) {
-        if (state.read(handle -> Routes.http(handle, certificate.envId(), certificate.hostname()))
-                .isEmpty()) {
-            certificate.append(draft, new CertificateEvent.Deleted());
-            draft.require(new Precondition.ReleaseAll(certificate.key()));
-            vault.retain(draft, state, certificate);
-            CertificateVault.shred(draft, certificate);
+    private static boolean isUsedByItsEnv(Certificate certificate, List<Route> routes) {
+        return routes.stream()
+                .anyMatch(route ->
+                        Objects.equals(route.row().envId(), certificate.row().envId()));
+    }
+
+    /** If other environments still use the hostname, one of them gets the certificate in the same batch, so edges see no gap. */
+    private void deleteOrTransfer(Draft draft, Certificate certificate) {
+        List<Route> routes = state.read(certificate::routes);
+        if (isUsedByItsEnv(certificate, routes)) {
+            return;
         }
+        certificate.append(draft, new CertificateEvent.Deleted());
+        draft.require(new Precondition.ReleaseAll(certificate.key()));
+        CertificateVault.shred(draft, certificate);
+        if (routes.isEmpty() || hasSuccessor(certificate)) {
+            vault.retain(draft, state, certificate);
+        } else {
+            vault.copy(draft, state, certificate, Certificate.create(draft, routes.getFirst()));
+        }
+    }
+
+    /** Earlier releases created a second row when a hostname moved to another environment. */
+    private boolean hasSuccessor(Certificate certificate) {
+        String orgId = Objects.requireNonNull(certificate.row().orgId());
+        return state.read(handle -> Certificate.find(handle, orgId, certificate.hostname()))
+                .filter(newest -> !newest.id().equals(certificate.id()))
+                .isPresent();
     }
 
     private void issueOrWithdraw(Draft draft, Certificate certificate, Issuer issuer) {

@@ -14,6 +14,7 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.eventlog.Precondition;
 import dev.vt.eventlog.SideOperation;
+import dev.vt.eventlog.SideRecord;
 import dev.vt.kernel.Json;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -63,6 +64,22 @@ final class CertificateVault {
                 draft,
                 CertificateEvent.Issued.of(source, origin, identity.chain().getFirst()));
         draft.side(seal(certificate.id(), chainPem(identity), identity.key(), null));
+    }
+
+    /** Adds the current certificate of one row to another, with its key. Nothing is added if there is none, or the key is damaged. */
+    void copy(Draft draft, StateReader state, Certificate from, Certificate to) {
+        CertificateEvent.Issued current = from.state().current();
+        Optional<SideRecord> record = state.side(KIND, from.id());
+        if (current == null || record.isEmpty()) {
+            return;
+        }
+        Sealed sealed = Json.read(record.get().content(), Sealed.class);
+        try {
+            draft.side(seal(to.id(), sealed.publicPart(), unwrap(from.id(), sealed), null));
+            to.append(draft, current);
+        } catch (SealBrokenException e) {
+            log.warn("discarding a certificate whose key cannot be opened record={}", from.id(), e);
+        }
     }
 
     /** Retains the current certificate, if it is from ACME and still valid. */
@@ -190,7 +207,11 @@ final class CertificateVault {
     }
 
     private SideOperation seal(String id, String publicPart, PrivateKey privateKey, @Nullable Instant expiresAt) {
-        byte[] key = privateKey.getEncoded();
+        return seal(id, publicPart, privateKey.getEncoded(), expiresAt);
+    }
+
+    /** Overwrites the key with zeros. */
+    private SideOperation seal(String id, String publicPart, byte[] key, @Nullable Instant expiresAt) {
         try {
             String wrapped = Base64.getEncoder().encodeToString(keys.wrap(key, context(id, publicPart)));
             return new SideOperation.Put(

@@ -7,7 +7,6 @@ import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
-import dev.vt.control.network.route.Routes;
 import dev.vt.control.transport.machineapi.Sources;
 import dev.vt.eventlog.Actor;
 import dev.vt.eventlog.SideOperation;
@@ -72,7 +71,7 @@ public final class EdgeDelivery implements Sources.Certificates {
         long head = state.head();
         return state.read(handle -> {
             Map<String, byte[]> sealed = CertificateVault.sealed(handle);
-            // A hostname that just moved to another environment briefly has two rows; the newer one wins.
+            // A hostname that just moved to another org briefly has two rows; the newer one wins.
             Map<String, EdgeCertificates.Certificate> certificates = new TreeMap<>();
             List<EdgeCertificates.Challenge> challenges = new ArrayList<>();
             for (Certificate certificate : Certificate.all(handle)) {
@@ -116,7 +115,7 @@ public final class EdgeDelivery implements Sources.Certificates {
      * acknowledged certificates does not serve HTTP and is left out.
      */
     static List<Recipient> recipients(Handle handle, Certificate certificate) {
-        List<Edges.RouteOnEdge> reports = Routes.http(handle, certificate.envId(), certificate.hostname()).stream()
+        List<Edges.RouteOnEdge> reports = certificate.routes(handle).stream()
                 .flatMap(route -> Edges.of(handle, route.id()).stream())
                 .toList();
         Map<String, Long> acknowledged = handle.createQuery(

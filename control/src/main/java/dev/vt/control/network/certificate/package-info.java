@@ -1,6 +1,6 @@
 /**
- * Certificates of HTTP routes: one per environment and hostname, created with the first route and deleted with the
- * last.
+ * Certificates of HTTP routes: one per org and hostname, created with the first route and deleted with the last. Its row belongs to one
+ * of the environments that use the hostname, and is replaced when that environment stops doing so.
  *
  * <pre>
  * route ──► CertificateReconciler ──► created ──┬─ local name ──► the cluster's CA ─────────────┐

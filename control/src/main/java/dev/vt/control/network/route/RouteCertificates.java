@@ -15,5 +15,5 @@ public interface RouteCertificates {
     record Unavailable(boolean failed, String detail) {}
 
     /** Returns empty if an edge has a valid certificate. Runs in the caller's transaction. */
-    Optional<Unavailable> unavailable(Handle handle, String envId, String hostname);
+    Optional<Unavailable> unavailable(Handle handle, String orgId, String hostname);
 }

@@ -20,7 +20,7 @@ final class RouteDecider {
      *
      * @param declaredPorts the ports that the target declares; null if the environment has no such process type
      * @param ipv4Enabled whether the environment has the IPv4 add-on
-     * @param hostnameTaken whether the views show that another environment has the hostname, or that it is reserved for
+     * @param hostnameTaken whether the views show that the hostname cannot be shared with its users, or that it is reserved for
      *     another org. The claim in the batch is authoritative; this only reports the conflict ahead of other problems
      * @param deniedPorts the ports that the operator denies
      * @param httpPort the port on which edges accept plain HTTP

@@ -18,6 +18,9 @@ sealed interface RouteEvent {
     String CREATED = "route.created";
     String UPDATED = "route.updated";
 
+    /** A route on another environment's hostname has this version, which cannot be written while servers that would mishandle it run. */
+    int SHARED_HOSTNAME_VERSION = 3;
+
     /** @param challenge the value that must appear in the DNS before the route is served; null if it is served immediately */
     @EventType(value = CREATED, version = 3)
     record Created(

@@ -142,7 +142,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         return route.definition().http()
                 ? certificates.unavailable(
                         handle,
-                        Objects.requireNonNull(route.row().envId()),
+                        Objects.requireNonNull(route.row().orgId()),
                         Objects.requireNonNull(route.definition().hostname()))
                 : Optional.empty();
     }
@@ -151,6 +151,9 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         Env env = env(call);
         RouteDefinition route = definition(env, body);
         HttpRouteChecks.checkOptions(route);
+        if (!call.caller().administers(call.org().orgId())) {
+            routes.refuseJoining(draft, env, List.of(new RouteAction.Create(route)));
+        }
         String id = draft.newId(Route.TYPE.idPrefix());
         draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
                 .id("env", env.id())

@@ -10,11 +10,11 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +34,10 @@ final class RouteWriter {
     private final Env env;
     private final @Nullable String correlationId;
 
+    /** The version of each hostname's row and the routes that it counts, which are read once. */
+    private record Snapshot(Routes.Name name, SharedHostname users) {}
+
+    private final Map<String, Snapshot> snapshots = new HashMap<>();
     private final Map<String, Integer> hostnames = new TreeMap<>();
     private final Map<Integer, Integer> tlsPorts = new TreeMap<>();
     private final List<Runnable> claims = new ArrayList<>();
@@ -52,6 +56,11 @@ final class RouteWriter {
     boolean create(String id, RouteDefinition route, RouteDecider.Facts facts) {
         AggregateKey key = Route.TYPE.key(id);
         draft.expect(key, 0);
+        String hostname = route.hostname();
+        // The facts may be older than the snapshot that the preconditions name.
+        if (hostname != null && !snapshot(hostname).users().admits(route)) {
+            draft.refuse(RouteDecider.hostnameTaken(hostname));
+        }
         claims.add(() -> claim(key, route));
         return decided(key, route, 1, new RouteState.Absent(), new RouteCommand.Create(route), facts);
     }
@@ -84,7 +93,7 @@ final class RouteWriter {
             RouteState state,
             RouteCommand command,
             RouteDecider.Facts facts) {
-        boolean changed = draft.decided(RouteDecider.decide(state, command, facts), event -> encode(key, event));
+        boolean changed = draft.decided(RouteDecider.decide(state, command, facts), event -> encode(key, route, event));
         if (changed) {
             count(route, delta);
         }
@@ -94,67 +103,65 @@ final class RouteWriter {
     /** Adds the claims; nothing may be written afterwards. */
     void finish() {
         requireQuota();
-        hostnames.forEach((hostname, delta) -> releaseIfUnused(
-                "route_hostnames",
-                hostname,
-                routes.hostname(hostname).count(),
-                delta,
-                key -> new Precondition.Release("hostname", key, env.key())));
-        tlsPorts.forEach((port, delta) -> releaseIfUnused(
-                "route_listeners",
-                Integer.toString(port),
-                routes.tlsListener(port),
-                delta,
-                key -> new Precondition.Release("listener", "v6/" + key, TLS_LISTENER)));
+        hostnames.forEach(this::claimHostname);
+        tlsPorts.forEach(this::releaseIfUnused);
         deletedRoutes.stream()
                 .map(Route::definition)
                 .filter(RouteDefinition::http)
                 .forEach(this::releaseIfLast);
         claims.forEach(Runnable::run);
-        hostnames.forEach((hostname, delta) -> {
-            if (delta > 0) {
-                requireUnreserved(hostname);
-            }
-        });
+    }
+
+    private Snapshot snapshot(String hostname) {
+        // The row is read before the routes, so that a change in between repeats the attempt.
+        return snapshots.computeIfAbsent(
+                hostname, name -> new Snapshot(routes.hostname(name), new SharedHostname(env, routes.named(name))));
     }
 
     /**
-     * Requires that a hostname has not become reserved for another org since its row was read. This also covers a
-     * hostname that another org still used at that time, because its last route may be deleted before the claim is
-     * evaluated.
+     * Gives the claim on a hostname to the environment of its oldest remaining route, or releases it. The claim must not stay with an
+     * environment without a route, because deleting that environment would release it.
      */
-    private void requireUnreserved(String hostname) {
-        Routes.Name read = routes.hostname(hostname);
-        if (read.count().routes() > 0 && read.orgId().equals(env.owner().orgId())) {
-            // This org uses the hostname. If it is released meanwhile, it is reserved for this org.
-            return;
-        }
-        // Check the same row that the precondition names; the facts may come from an older one.
-        if (routes.isReserved(read, draft, env)) {
+    private void claimHostname(String hostname, int delta) {
+        Snapshot read = snapshot(hostname);
+        draft.require(new Precondition.Row(
+                "route_hostnames", hostname, read.name().count().lastEventId()));
+        if (delta > 0 && routes.isReserved(read.name(), draft, env)) {
             draft.refuse(RouteDecider.hostnameTaken(hostname));
         }
-        draft.require(
-                new Precondition.Row("route_hostnames", hostname, read.count().lastEventId()));
+        read.users().routes().stream()
+                .map(RouteWriter::envKey)
+                .distinct()
+                .forEach(user -> draft.require(new Precondition.Release("hostname", hostname, user)));
+        if (read.name().count().routes() + delta > 0) {
+            AggregateKey holder =
+                    remaining(hostname).findFirst().map(RouteWriter::envKey).orElse(env.key());
+            draft.require(new Precondition.Claim("hostname", hostname, holder), RouteDecider.hostnameTaken(hostname));
+        }
+    }
+
+    private static AggregateKey envKey(Route route) {
+        return new AggregateKey("env", Objects.requireNonNull(route.row().envId()));
     }
 
     /** Frees a hostname and port for passthrough when the last HTTP route on them is deleted. */
     private void releaseIfLast(RouteDefinition route) {
-        String hostname = Objects.requireNonNull(route.hostname());
-        // Read this before the routes, so that a route added in between repeats the attempt.
-        long counted = routes.hostname(hostname).count().lastEventId();
-        draft.require(new Precondition.Row("route_hostnames", hostname, counted));
         if (remainingOnAddress(route).noneMatch(RouteDefinition::http)) {
             draft.require(new Precondition.Release("route", address(route), HTTP_LISTENER));
         }
     }
 
-    /** Returns the existing routes on the same hostname and port that this draft does not delete. */
-    private Stream<RouteDefinition> remainingOnAddress(RouteDefinition route) {
-        return routes.of(env.id()).stream()
+    /** Returns the existing routes of a hostname that this draft does not delete. */
+    private Stream<Route> remaining(String hostname) {
+        return snapshot(hostname).users().routes().stream()
                 .filter(other ->
-                        deletedRoutes.stream().noneMatch(deleted -> deleted.id().equals(other.id())))
+                        deletedRoutes.stream().noneMatch(deleted -> deleted.id().equals(other.id())));
+    }
+
+    private Stream<RouteDefinition> remainingOnAddress(RouteDefinition route) {
+        return remaining(Objects.requireNonNull(route.hostname()))
                 .map(Route::definition)
-                .filter(other -> !other.raw() && address(other).equals(address(route)));
+                .filter(other -> other.listenPort() == route.listenPort());
     }
 
     private static String address(RouteDefinition route) {
@@ -165,7 +172,7 @@ final class RouteWriter {
     private void requireQuota() {
         long fresh = hostnames.entrySet().stream()
                 .filter(hostname -> hostname.getValue() > 0
-                        && routes.hostname(hostname.getKey()).count().routes() == 0)
+                        && snapshot(hostname.getKey()).name().count().routes() == 0)
                 .count();
         if (added > 0 || fresh > 0 || rawPorts > 0) {
             draft.require(Quotas.more(
@@ -178,25 +185,20 @@ final class RouteWriter {
     }
 
     /**
-     * Releases a shared claim when its last route is deleted. Additions need no row precondition, because concurrent
+     * Releases a TLS port when its last route is deleted. Additions need no row precondition, because concurrent
      * additions keep the claim held.
      */
-    private void releaseIfUnused(
-            String view, String key, Routes.Count count, int delta, Function<String, Precondition> release) {
+    private void releaseIfUnused(int port, int delta) {
         if (delta < 0) {
-            draft.require(new Precondition.Row(view, key, count.lastEventId()));
+            Routes.Count count = routes.tlsListener(port);
+            draft.require(new Precondition.Row("route_listeners", Integer.toString(port), count.lastEventId()));
             if (count.routes() + delta == 0) {
-                draft.require(release.apply(key));
+                draft.require(new Precondition.Release("listener", "v6/" + port, TLS_LISTENER));
             }
         }
     }
 
     private void claim(AggregateKey key, RouteDefinition route) {
-        String hostname = route.hostname();
-        if (hostname != null) {
-            draft.require(
-                    new Precondition.Claim("hostname", hostname, env.key()), RouteDecider.hostnameTaken(hostname));
-        }
         String port = "v6/" + route.listenPort();
         if (route.raw()) {
             draft.require(
@@ -220,8 +222,7 @@ final class RouteWriter {
 
     /** A passthrough route has its hostname and port to itself; HTTP routes share them and each own a path prefix. */
     private void claimAddress(AggregateKey key, RouteDefinition route) {
-        Problem duplicate =
-                Problem.of(ErrorCode.HOSTNAME_TAKEN, "the environment already has a route for " + route.name());
+        Problem duplicate = duplicate(route);
         Problem mixed = Problem.of(
                         ErrorCode.ROUTE_KIND_CONFLICT,
                         route.hostname() + ":" + route.listenPort()
@@ -235,6 +236,16 @@ final class RouteWriter {
             boolean hasHttp = remainingOnAddress(route).anyMatch(RouteDefinition::http);
             draft.require(new Precondition.Claim("route", address(route), key), hasHttp ? mixed : duplicate);
         }
+    }
+
+    private Problem duplicate(RouteDefinition route) {
+        SharedHostname users =
+                snapshot(Objects.requireNonNull(route.hostname())).users();
+        return users.routes().stream().anyMatch(other -> other.name().equals(route.name()) && !users.isOwn(other))
+                ? Problem.of(ErrorCode.HOSTNAME_TAKEN, "another environment of the org has a route for " + route.name())
+                        .withHint(
+                                "choose another hostname, or share this one under a path: path_prefix in vt.toml, or --path-prefix")
+                : Problem.of(ErrorCode.HOSTNAME_TAKEN, "the environment already has a route for " + route.name());
     }
 
     private void count(RouteDefinition route, int delta) {
@@ -251,11 +262,15 @@ final class RouteWriter {
         }
     }
 
-    private NewEvent encode(AggregateKey key, RouteEvent event) {
+    private NewEvent encode(AggregateKey key, RouteDefinition route, RouteEvent event) {
+        String hostname = route.hostname();
+        boolean shares = event instanceof RouteEvent.Created
+                && hostname != null
+                && snapshot(hostname).users().hasOthers();
         return new NewEvent(
                 key,
                 RouteEvent.CODEC.type(event),
-                event.version(),
+                shares ? RouteEvent.SHARED_HOSTNAME_VERSION : event.version(),
                 env.owner(),
                 RouteEvent.CODEC.payload(event),
                 correlationId,

@@ -8,7 +8,9 @@ import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
 import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Hostname;
+import dev.vt.kernel.Problem;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -106,15 +108,45 @@ public final class Routes extends ResourceQueries<Route> {
                 .list();
     }
 
-    /** Returns the HTTP routes of one hostname that edges serve, ordered by id. Runs in the caller's transaction. */
-    public static List<Route> http(Handle handle, String envId, String hostname) {
+    /** Returns an org's HTTP routes of one hostname that edges serve, ordered by id. Runs in the caller's transaction. */
+    public static List<Route> http(Handle handle, String orgId, String hostname) {
         return handle.createQuery("""
-                        SELECT * FROM routes WHERE hostname = :hostname AND env_id = :env
+                        SELECT * FROM routes WHERE hostname = :hostname AND org_id = :org
                         AND kind = 'http' AND deleted_at IS NULL AND challenge IS NULL ORDER BY id""")
                 .bind("hostname", hostname)
-                .bind("env", envId)
+                .bind("org", orgId)
                 .map((row, context) -> Route.of(row))
                 .list();
+    }
+
+    /** Returns the live routes of a hostname, oldest first. They belong to one org. */
+    List<Route> named(String hostname) {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM routes WHERE hostname = :hostname AND deleted_at IS NULL ORDER BY id")
+                .bind("hostname", hostname)
+                .map((row, context) -> Route.of(row))
+                .list());
+    }
+
+    /**
+     * Refuses an environment's first route on a hostname that other environments use. Only an admin may add it, because it receives their
+     * visitors' cookies and takes paths from them.
+     */
+    public void refuseJoining(Draft draft, Env env, List<RouteAction> actions) {
+        for (RouteAction action : actions) {
+            if (action instanceof RouteAction.Create(RouteDefinition route) && route.hostname() != null) {
+                SharedHostname users = new SharedHostname(env, named(route.hostname()));
+                if (users.admits(route) && users.isNewcomer()) {
+                    draft.refuse(
+                            Problem.of(
+                                            ErrorCode.FORBIDDEN,
+                                            "another environment uses " + route.hostname()
+                                                    + ": sharing the hostname needs an admin of the org")
+                                    .withHint(
+                                            "ask an admin to create this route or to deploy once; later changes need no admin"));
+                }
+            }
+        }
     }
 
     /** Returns the routes of an environment that deploys manage. */
@@ -173,21 +205,20 @@ public final class Routes extends ResourceQueries<Route> {
             return new RouteDecider.Facts(
                     declaredPorts, held.isPresent(), false, Set.copyOf(edge.deniedPorts()), edge.httpPort(), null);
         }
-        boolean taken = heldElsewhere(hostname, env.id())
+        SharedHostname users = new SharedHostname(env, named(hostname));
+        boolean taken = !users.admits(route)
                 || isReserved(hostname(hostname), draft, env)
                 || overlapsAnotherOrg(hostname, env, edge);
-        String challenge = edge.hostnameProof().equals("txt") ? challenge(draft, env, hostname, challenges) : null;
+        String challenge =
+                edge.hostnameProof().equals("txt") ? challenge(draft, users.routes(), hostname, challenges) : null;
         return new RouteDecider.Facts(
                 declaredPorts, held.isPresent(), taken, Set.copyOf(edge.deniedPorts()), edge.httpPort(), challenge);
     }
 
     /**
-     * All routes of a hostname share one challenge. A hostname that the environment has already verified needs none.
+     * All routes of a hostname share one challenge. A hostname that the org has already verified needs none.
      */
-    private @Nullable String challenge(Draft draft, Env env, String hostname, Map<String, String> challenges) {
-        List<Route> same = of(env.id()).stream()
-                .filter(route -> hostname.equals(route.definition().hostname()))
-                .toList();
+    private @Nullable String challenge(Draft draft, List<Route> same, String hostname, Map<String, String> challenges) {
         if (same.stream().anyMatch(route -> route.challenge() == null)) {
             return null;
         }
@@ -201,17 +232,6 @@ public final class Routes extends ResourceQueries<Route> {
     boolean isReserved(Name name, Draft draft, Env env) {
         String org = Objects.requireNonNull(env.owner().orgId());
         return name.reservedAgainst(org, draft.now(), config.get().hostnameReservation());
-    }
-
-    /** Returns whether the views show a live route with this hostname in another environment. */
-    private boolean heldElsewhere(String hostname, String envId) {
-        return state.read(handle -> handle.createQuery("""
-                        SELECT EXISTS (SELECT 1 FROM routes
-                          WHERE hostname = :hostname AND env_id <> :env AND deleted_at IS NULL)""")
-                .bind("hostname", hostname)
-                .bind("env", envId)
-                .mapTo(Boolean.class)
-                .one());
     }
 
     /**

@@ -16,7 +16,7 @@
  * <p>Claims in the log enforce these invariants:
  *
  * <ul>
- * <li>A hostname belongs to one environment.
+ * <li>A hostname belongs to one org, and to one environment unless all of its routes are HTTP routes.
  * <li>A hostname and port have either one passthrough route, or one HTTP route per path prefix.
  * <li>A raw port has one route and no routes of another kind.
  * </ul>

@@ -149,6 +149,44 @@ class CertificatesTest {
     }
 
     @Test
+    void environmentsShareTheCertificateOfAHostnameUntilItsLastRouteIsDeleted() {
+        Shop shop = shop();
+        Shop blog = shop.another("blog");
+        blog.deployed("one", Shop.MANIFEST.replace("shop.example.com", "blog.example.com"));
+        TestCertificate own = TestCertificate.ca("own", null).issue("www.shop.test");
+        String root = route(shop, "www.shop.test", "/");
+        assertThat(blog.client().get(blog.env() + "/certificates/www.shop.test").code())
+                .isEqualTo("not_found");
+        String posts = route(blog, "www.shop.test", "/blog");
+        awaitShown(blog, "www.shop.test", "/env_id", shop.envId());
+        try (FakeEdge edge = new FakeEdge(server, "edge", true, Duration.ZERO)) {
+            blog.client()
+                    .put(
+                            blog.env() + "/certificates/www.shop.test",
+                            Json.object().put("certificate", own.pem()).put("private_key", own.keyPem()));
+            awaitShown(shop, "www.shop.test", "/source", "uploaded");
+            assertThat(blog.client().get(blog.env() + "/certificates").json().path("items"))
+                    .hasSize(1);
+
+            shop.client().delete(root);
+            assertThat(awaitShown(blog, "www.shop.test", "/env_id", blog.envId())
+                            .path("managed")
+                            .asBoolean())
+                    .isFalse();
+            awaitShown(blog, "www.shop.test", "/edges_current", "1");
+            assertThat(awaitServed(edge, "www.shop.test", null)).isEqualTo(own.certificate());
+            assertThat(shop.client().get(shop.env() + "/certificates").json().path("items"))
+                    .isEmpty();
+
+            shop.client().delete(posts);
+            await(
+                    "no certificate",
+                    () -> edge.certificates().filter(all -> all.certificates().isEmpty()));
+            assertThat(server.control().store().read(CertificateVault::sealed)).isEmpty();
+        }
+    }
+
+    @Test
     void aLocalWildcardIsSignedByTheClustersCa() throws GeneralSecurityException {
         Shop shop = shop();
         try (FakeEdge edge = new FakeEdge(server, "new", true, Duration.ZERO)) {

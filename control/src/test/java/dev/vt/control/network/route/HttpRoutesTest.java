@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
+import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -61,11 +64,65 @@ class HttpRoutesTest {
                 .isEqualTo("hostname_taken");
         assertThat(create(shop, http("paths.test").put("path_prefix", "/")).code())
                 .isEqualTo("hostname_taken");
-        Shop other = shop.another("other");
-        other.deployed("one", PROCESS);
-        assertThat(create(other, http("paths.test").put("path_prefix", "/other"))
+    }
+
+    private static Shop deployed(Shop shop) {
+        server.succeed(shop.deployed("one", PROCESS));
+        return shop;
+    }
+
+    @Test
+    void environmentsOfOneOrgShareAHostnameByPathUntilItsLastRouteIsDeleted() {
+        Shop shop = shop();
+        Shop blog = deployed(shop.another("blog"));
+        Shop stranger = shop.inAnotherOrg("outsider");
+        stranger.deployed("one", PROCESS);
+        String root = create(shop, http("shared.test")).id();
+        String posts =
+                create(blog, http("shared.test").put("path_prefix", "/blog")).id();
+
+        assertThat(create(blog, http("shared.test")).json().path("detail").asText())
+                .isEqualTo("another environment of the org has a route for shared.test:443");
+        assertThat(shop.route("shared.test").code()).isEqualTo("hostname_taken");
+        assertThat(create(stranger, http("shared.test").put("path_prefix", "/other"))
                         .code())
                 .isEqualTo("hostname_taken");
+
+        shop.client().delete(shop.org() + "/routes/" + root);
+        assertThat(claimHolder("shared.test")).contains(blog.envId());
+        assertThat(blog.route("shared.test").code()).isEqualTo("route_kind_conflict");
+        shop.client().delete(shop.org() + "/routes/" + posts);
+        assertThat(claimHolder("shared.test")).isEmpty();
+        assertThat(shop.route("shared.test").status()).isEqualTo(201);
+        assertThat(create(blog, http("shared.test").put("listen_port", 8443)).code())
+                .isEqualTo("hostname_taken");
+    }
+
+    private static Optional<String> claimHolder(String hostname) {
+        return server.control()
+                .store()
+                .read(handle -> handle.createQuery(
+                                "SELECT owner_id FROM log.claims WHERE scope = 'hostname' AND key = :key")
+                        .bind("key", hostname)
+                        .mapTo(String.class)
+                        .findOne());
+    }
+
+    @Test
+    void onlyAnAdminAddsAnEnvironmentToAHostname() {
+        Shop shop = shop();
+        Shop blog = deployed(shop.another("blog"));
+        TestClient developer = People.member(server, "dev@example.com", "developer")
+                .token(List.of("deploys:write", "routes:write"), null);
+        create(shop, http("joined.test"));
+        String manifest = PROCESS + route("joined.test", "kind = \"http\"\npath_prefix = \"/blog\"");
+        ObjectNode deploy = Json.object().put("release_id", blog.released("two", manifest));
+        ObjectNode feed = http("joined.test").put("path_prefix", "/feed");
+
+        assertThat(developer.post(blog.env() + "/routes", feed).code()).isEqualTo("forbidden");
+        assertThat(developer.post(blog.env() + "/deploys", deploy).code()).isEqualTo("forbidden");
+        assertThat(blog.deploy(deploy).status()).isEqualTo(202);
+        assertThat(developer.post(blog.env() + "/routes", feed).status()).isEqualTo(201);
     }
 
     @Test
