@@ -28,6 +28,7 @@
 #include "modules.h"
 #include "mounts.h"
 #include "net.h"
+#include "own_init.h"
 #include "process.h"
 #include "relay.h"
 #include "secrets.h"
@@ -47,6 +48,7 @@ static struct {
     bool configured;
     uint32_t config_crc;
     struct family workload;  // also of the prestart command that runs
+    bool own_init;           // the workload is PID 1 of its own namespace
     size_t prestart_next;
     bool prestart_timed_out;
     struct timer deadline;  // of a prestart, of the grace, of the delivery
@@ -146,7 +148,13 @@ static void exited(int code, int signal, bool oom, const char *detail) {
 // ---- the steps after the config
 
 static void start_workload(void) {
+    bool has_init = boot.options->pid1 && own_init_wanted(boot.config.argv[0]);
+    boot.own_init = has_init && boot.options->machine;
+    if (has_init && !boot.own_init) {
+        log_system("the image has its own init, which is not PID 1 in a container; if it fails, set command to the service itself");
+    }
     struct spawn spawn = {.argv = boot.config.argv,
+                          .own_init = boot.own_init,
                           .envp = boot.config.envp,
                           .in = -1,
                           .out = log_stdout_fd(),
@@ -307,6 +315,9 @@ static void apply(void) {
 
 // ---- stop
 
+// The workload's process group, as kill(2) takes it. An init system stops its services itself, in order.
+static pid_t signal_target(void) { return boot.own_init ? boot.workload.leader : -boot.workload.leader; }
+
 static void on_grace_over(struct timer *timer) {
     (void)timer;
     initlog("boot", "grace_over", "");
@@ -330,7 +341,7 @@ static void stop(int signal, int grace_ms) {
             log_system("stopping");
             exec_stop_all();
             // An image chose its signal for its main process; children may not expect it.
-            kill(boot.config.image_stop_signal != 0 ? boot.workload.leader : -boot.workload.leader, signal);
+            kill(boot.config.image_stop_signal != 0 ? boot.workload.leader : signal_target(), signal);
             boot.deadline.fire = on_grace_over;
             timer_set(&boot.deadline, (uint64_t)grace_ms);
             break;
@@ -364,7 +375,7 @@ void boot_child_ended(pid_t pid, int status) {
 
 void boot_signal(int number) {
     if (boot.phase == RUNNING || boot.phase == STOPPING) {
-        kill(-boot.workload.leader, number);
+        kill(signal_target(), number);
     } else if (number == SIGTERM || number == SIGINT) {
         stop(SIGTERM, 0);
     }
@@ -533,7 +544,7 @@ static void on_message(const struct json *message) {
     } else if (strcmp(type, "signal") == 0) {
         int signal = signal_number(json_text(message, "signal"));
         bool sent = signal != 0 && signal != SIGKILL && (boot.phase == RUNNING || boot.phase == STOPPING) &&
-                    kill(-boot.workload.leader, signal) == 0;
+                    kill(signal_target(), signal) == 0;
         acknowledge(message, sent, sent ? "" : "signal_not_sent", "");
     } else if (strcmp(type, "listener") == 0) {
         on_listener(message);

@@ -19,6 +19,7 @@
 #include <unistd.h>
 
 #include "files.h"
+#include "own_init.h"
 
 // exec_search has a path on it.
 enum { CHILD_STACK = 32768 };
@@ -26,6 +27,8 @@ enum { CHILD_STACK = 32768 };
 static const char DEFAULT_PATH[] = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
 static bool die_with_init;
+// The workload, if it is the image's own init; else 0.
+static pid_t own_init;
 
 void process_init(bool cgroups, bool die) {
     family_init(cgroups);
@@ -155,6 +158,9 @@ struct birth {
 
 static void begin_child(const struct birth *birth) {
     leave_init();
+    if (birth->spawn->own_init ? !own_init_mount_proc() : own_init != 0 && !own_init_enter_mounts(own_init)) {
+        give_up(birth->report[1], "namespace");
+    }
     run(birth->report[1], birth->config, birth->spawn);
 }
 
@@ -263,8 +269,46 @@ static int await_program(struct family *family, pid_t pid, const int report[2], 
     return strcmp(failure.step, "exec") == 0 && failure.error == ENOENT ? EXEC_NOT_FOUND : EXEC_NOT_RUN;
 }
 
+// A process cannot become PID 1 after its birth, so an image's own init has no use for the prepared one.
+static void discard_early_child(void) {
+    if (early.name != NULL && early.turn == INIT) {
+        kill(early.family.leader, SIGKILL);
+        close(early.birth.report[0]);
+        close(early.birth.report[1]);
+    }
+    early.name = NULL;
+}
+
+// Returns the child, or -1 with errno.
+static pid_t start_child(const struct family *family, const struct birth *birth) {
+    if (family->cgroup[0] == '\0') {
+        pid_t pid = fork();
+        if (pid == 0) {
+            begin_child(birth);
+        }
+        return pid;
+    }
+    if (own_init != 0 && !own_init_select_pids(own_init)) {
+        return -1;
+    }
+    static unsigned char stack[CHILD_STACK] __attribute__((aligned(16)));
+    struct clone_args args = {.flags = CLONE_VFORK | (birth->spawn->own_init ? CLONE_NEWPID | CLONE_NEWNS : 0), .stack = (uintptr_t)stack};
+    pid_t pid = clone_into(family->cgroup, args, begin_child, birth);
+    int error = errno;
+    if (own_init != 0) {
+        own_init_select_pids(1);
+    } else if (birth->spawn->own_init && pid > 0) {
+        own_init = pid;
+    }
+    errno = error;
+    return pid;
+}
+
 int process_spawn(struct family *family, const char *name, const struct config *config, const struct spawn *spawn, char *why,
                   size_t why_size) {
+    if (spawn->own_init) {
+        discard_early_child();
+    }
     if (early.name != NULL && strcmp(name, early.name) == 0) {
         early.birth.config = config;
         early.birth.spawn = spawn;
@@ -283,11 +327,5 @@ int process_spawn(struct family *family, const char *name, const struct config *
         snprintf(why, why_size, "pipe: %s", strerror(errno));
         return EXEC_NOT_RUN;
     }
-    static unsigned char stack[CHILD_STACK] __attribute__((aligned(16)));
-    struct clone_args args = {.flags = CLONE_VFORK, .stack = (uintptr_t)stack};
-    pid_t pid = family->cgroup[0] != '\0' ? clone_into(family->cgroup, args, begin_child, &birth) : fork();
-    if (pid == 0) {
-        begin_child(&birth);
-    }
-    return await_program(family, pid, birth.report, why, why_size);
+    return await_program(family, start_child(family, &birth), birth.report, why, why_size);
 }

@@ -16,6 +16,7 @@ struct spawn {
     int out;
     int err;
     bool terminal;      // `in` is a terminal that becomes the controlling one
+    bool own_init;      // it is PID 1 of new namespaces, which all later processes join: see own_init.h
 };
 
 enum { EXEC_NOT_FOUND = 127, EXEC_NOT_RUN = 126 };

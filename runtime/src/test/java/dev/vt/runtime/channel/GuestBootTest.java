@@ -141,6 +141,42 @@ final class GuestBootTest {
         }
     }
 
+    /** BusyBox's init, like s6-overlay, refuses to run unless it is PID 1. */
+    @Test
+    void anImageWithItsOwnInitRunsItAsPid1() throws Exception {
+        GuestConfig plain = config("");
+        GuestConfig withInit = new GuestConfig(
+                plain.version(),
+                plain.instanceId(),
+                plain.hostname(),
+                new GuestConfig.Process(List.of("/bin/init"), "/srv/app", Map.of("PATH", "/bin"), 0, 0, List.of()),
+                List.of(),
+                plain.network(),
+                false,
+                plain.scratch(),
+                plain.scratchBytes(),
+                List.of(new GuestConfig.Volume("/var/db", GuestVm.VOLUME_UUID, false)),
+                plain.stopSignal(),
+                plain.stopGraceMs());
+        try (GuestChannel channel = vm.open(events)) {
+            channel.configure(withInit, TIMEOUT);
+            Await.until(TIMEOUT, () -> events.lines(LogRecord.Stream.STDOUT).contains("service started"));
+            String look = "echo $(cat /proc/1/comm /var/db/conf/seed) $PWD $(ls -d /proc/$$)";
+            ExecRequest request = new ExecRequest(List.of("sh", "-c", look), false, 0, 0, Map.of(), false);
+            for (int i = 0; i < 2; i++) {
+                try (ExecSession session = channel.openExec(request, TIMEOUT)) {
+                    assertThat(new String(session.receive().orElseThrow(), StandardCharsets.UTF_8))
+                            .contains("init from the image /srv/app /proc/");
+                    session.receive();
+                }
+            }
+            channel.stop(TIMEOUT);
+            events.await(GuestStatus.Exited.class);
+            assertThat(vm.awaitExit()).isTrue();
+            assertThat(events.lines(LogRecord.Stream.STDOUT)).contains("service stopped");
+        }
+    }
+
     /** A guest thaws its file system if the host crashes after freezing it. */
     @Test
     @Tag("matrix")

@@ -41,7 +41,8 @@ final class GuestVm implements AutoCloseable {
             "touch",
             "true",
             "mount",
-            "kill");
+            "kill",
+            "init");
 
     private final Path directory;
     private final Process process;
@@ -106,6 +107,9 @@ final class GuestVm implements AutoCloseable {
         Files.createSymbolicLink(tree.resolve("tmp"), Path.of("/etc"));
         Files.createSymbolicLink(tree.resolve("etc/resolv.conf"), Path.of("/bin/busybox"));
         Files.writeString(tree.resolve("etc/passwd"), "db:x:999:999::/var/db:/bin/sh\n");
+        Files.writeString(
+                tree.resolve("etc/inittab"),
+                "::once:/bin/echo service started\n::shutdown:/bin/echo service stopped\n");
         Path image = directory.resolve("image");
         run(directory, "mksquashfs", tree.toString(), image.toString(), "-quiet", "-no-progress", "-all-root");
         return image;
