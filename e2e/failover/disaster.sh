@@ -62,6 +62,8 @@ step_restored_data() {
   expect_exit 0 operator vms delete late --force --yes
   show 0 vms restore db-2 --as copy --start --wait
   expect_within 120 prints '^data of db-2' in_vm copy 'cat /srv/mine'
+  # The copy has the original's label and placement policy, so it would keep the next restored copy off the last free node.
+  expect_exit 0 operator vms delete copy --force --yes
   show 0 sites envs create blog/staging --wait
   expect_exit 0 on "$client_host" curl -sSf --max-time 60 --connect-to "::192.0.2.$site_host:" "$(operator sites get blog --json | jq -r .item.url)/"
   show 0 cluster verify
