@@ -176,7 +176,7 @@ components:
         vm_id: { type: string, description: "The VM whose disk is read or written. It is busy until the operation ends." }
         kind: { enum: [snapshot, revert, clone, create, migrate, restore] }
         status: { enum: [running, succeeded, failed] }
-        reason_code: { type: [string, "null"], description: "Why it failed." }
+        reason_code: { type: [string, "null"], description: "Why it failed. When one running operation is read, why it finds no node." }
         detail: { type: [string, "null"] }
         snapshot_id: { type: [string, "null"], description: "The snapshot that is created or read." }
         source_id: { type: [string, "null"], description: "The template that a VM is created from." }

@@ -44,10 +44,11 @@ public record StatusWait(String subject, String path, String wanted) {
         boolean exited = wanted.equals("running") && status.equals("stopped");
         Outcome outcome =
                 status.equals(wanted) ? Outcome.SUCCEEDED : FAILED.contains(status) || exited ? Outcome.FAILED : null;
+        String obstacle = outcome == null ? item.str("detail") : "";
         return new Waiter.Observation(
                 outcome,
                 outcome == Outcome.SUCCEEDED ? List.of() : reasons(item, status),
-                Map.of(subject, subject + " " + status),
+                Map.of(subject, subject + " " + status + (obstacle.isEmpty() ? "" : ": " + obstacle)),
                 Map.of("id", item.str("id"), "status", status));
     }
 

@@ -5,6 +5,7 @@ import dev.vt.control.compute.vm.state.VmCommand;
 import dev.vt.control.compute.vm.state.VmEvent;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmState;
+import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.DiskEvent;
 import dev.vt.control.compute.vmdisk.Disks;
 import dev.vt.control.fleet.node.Node;
@@ -66,6 +67,10 @@ public final class VmOperations {
                     AggregateRow.instant(row, "deadline"));
         }
 
+        View because(@Nullable String reason, @Nullable String text) {
+            return new View(row, vmId, kind, status, reason, text, snapshotId, sourceId, targetId, nodeId, deadline);
+        }
+
         public ObjectNode json() {
             return row.json()
                     .put("vm_id", vmId)
@@ -86,6 +91,15 @@ public final class VmOperations {
                 .bind("id", operationId)
                 .map((row, context) -> View.of(row))
                 .findOne());
+    }
+
+    /** Adds to a running operation the reason why its VM finds no node, if that is what it waits for. */
+    public View withObstacle(View operation) {
+        return busyWith(operation.row().id()).stream()
+                .filter(vm -> vm.status() == VmStatus.SCHEDULING && vm.detail() != null)
+                .findFirst()
+                .map(vm -> operation.because(vm.reasonCode(), vm.detail()))
+                .orElse(operation);
     }
 
     /** Returns the VMs that a running operation involves, the source VM first. */

@@ -178,8 +178,16 @@ class VmBackupFeatureTest {
             await("backed up", () -> get(policy).has("last_backup"));
 
             node.holdsOperations(true);
+            ok(server.operator().post("/v1/nodes/" + node.id() + "/disable", Json.object()));
             TestReply started = ok(server.operator().post(vm + "/backup-drills", Json.object()));
             String operation = started.resource().path("work_id").asText();
+            await(
+                    "the operation says why it waits",
+                    () -> get("/v1/operations/" + operation)
+                            .path("reason_code")
+                            .asText()
+                            .equals("no_nodes_active"));
+            ok(server.operator().post("/v1/nodes/" + node.id() + "/activate", Json.object()));
             String copy = get("/v1/operations/" + operation).path("vm_id").asText();
             PlannedVm restoring = planned(node, copy, plan -> plan.operation() != null);
             assertThat(restoring.desiredState()).isEqualTo(PlannedVm.DesiredState.STOPPED);

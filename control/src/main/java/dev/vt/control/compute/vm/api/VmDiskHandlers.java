@@ -294,7 +294,7 @@ final class VmDiskHandlers {
     }
 
     private Reply getOperation(Call call) {
-        return Reply.resource(find(call).json());
+        return Reply.resource(operations.withObstacle(find(call)).json());
     }
 
     /** Cancels a running operation and discards its result. An operation that has ended is unchanged. */
