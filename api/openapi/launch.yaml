@@ -17,7 +17,7 @@ paths:
   /v1/orgs/{org_id}/apps/{app_id}/inspect-image:
     post:
       operationId: images.inspect
-      summary: Get the digest, ports and volumes of an image without creating a release
+      summary: Get the digest, ports, volumes and health check of an image without creating a release
       requestBody:
         required: true
         content:
@@ -39,3 +39,13 @@ paths:
                   image_digest: { type: string }
                   exposed_ports: { type: array, items: { type: string }, description: "As in EXPOSE, such as 80/tcp." }
                   volumes: { type: array, items: { type: string }, description: The paths of VOLUME. }
+                  health_check:
+                    type: object
+                    description: The image's HEALTHCHECK, if it has one. A number is 0 where the image does not set it.
+                    required: [command, interval_seconds, timeout_seconds, start_period_seconds, retries]
+                    properties:
+                      command: { type: array, items: { type: string } }
+                      interval_seconds: { type: integer }
+                      timeout_seconds: { type: integer }
+                      start_period_seconds: { type: integer }
+                      retries: { type: integer }

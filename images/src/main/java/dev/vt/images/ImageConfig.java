@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param stopSignal null for the platform's default
  * @param exposedPorts as written, for example {@code 8080/tcp}, sorted
  * @param volumes the paths of {@code VOLUME}, sorted; absent in what earlier versions stored
+ * @param healthCheck null if the image has none
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -39,7 +40,9 @@ public record ImageConfig(
         List<String> exposedPorts,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> volumes) {
+        List<String> volumes,
+
+        @Nullable ImageHealthCheck healthCheck) {
     public ImageConfig {
         entrypoint = List.copyOf(entrypoint);
         cmd = List.copyOf(cmd);
@@ -48,7 +51,7 @@ public record ImageConfig(
         volumes = List.copyOf(volumes);
     }
 
-    /** For an image without volumes. */
+    /** For an image without volumes and without a health check. */
     public ImageConfig(
             String os,
             String architecture,
@@ -59,7 +62,7 @@ public record ImageConfig(
             @Nullable String user,
             @Nullable String stopSignal,
             List<String> exposedPorts) {
-        this(os, architecture, entrypoint, cmd, env, workingDir, user, stopSignal, exposedPorts, List.of());
+        this(os, architecture, entrypoint, cmd, env, workingDir, user, stopSignal, exposedPorts, List.of(), null);
     }
 
     /** Reads {@code application/vnd.oci.image.config.v1+json} and Docker's form of it; unknown fields are ignored. */
@@ -75,7 +78,8 @@ public record ImageConfig(
                 textOrNull(config.path("User")),
                 textOrNull(config.path("StopSignal")),
                 sortedKeys(config.path("ExposedPorts")),
-                sortedKeys(config.path("Volumes")));
+                sortedKeys(config.path("Volumes")),
+                ImageHealthCheck.ofDocker(config.path("Healthcheck")).orElse(null));
     }
 
     public Platform platform() {

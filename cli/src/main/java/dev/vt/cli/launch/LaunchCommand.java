@@ -128,7 +128,8 @@ final class LaunchCommand extends VtCommand {
                 target.project().str("name"),
                 image,
                 Objects.requireNonNullElse(port, template.port(facts.ports())),
-                host);
+                host,
+                defaults.healthCheck(facts));
         return new LaunchReport(
                 target,
                 write(

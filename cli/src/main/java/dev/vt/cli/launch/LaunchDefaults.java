@@ -5,8 +5,11 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.json.Doc;
+import dev.vt.cli.launch.convert.CommandCheck;
+import dev.vt.cli.launch.convert.Dockerfiles;
 import dev.vt.cli.launch.convert.ImageFacts;
 import dev.vt.cli.launch.convert.Values;
+import dev.vt.images.ImageHealthCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,9 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
  * edit the manifest.
  */
 final class LaunchDefaults {
-    private static final Pattern TCP_PORT = Pattern.compile("([1-9][0-9]{0,4})(?:/tcp)?");
-
     private final Session session;
     private final List<String> warnings = new ArrayList<>();
 
@@ -74,7 +72,10 @@ final class LaunchDefaults {
     }
 
     /** The response of {@code inspect-image}. */
-    record Inspection(List<String> exposedPorts, List<String> volumes) {}
+    record Inspection(
+            List<String> exposedPorts,
+            List<String> volumes,
+            @Nullable ImageHealthCheck healthCheck) {}
 
     /** @param reference null for the Dockerfile in the directory */
     ImageFacts image(Doc app, Path directory, @Nullable String reference) throws IOException {
@@ -82,7 +83,7 @@ final class LaunchDefaults {
             return images.computeIfAbsent(reference, _ -> inspect(app, reference));
         }
         Optional<Path> dockerfile = ImageBuild.defaultFile(directory);
-        return dockerfile.isPresent() ? ofDockerfile(dockerfile.get()) : ImageFacts.NONE;
+        return dockerfile.isPresent() ? Dockerfiles.read(InputFiles.text(dockerfile.get())) : ImageFacts.NONE;
     }
 
     private ImageFacts inspect(Doc app, String reference) {
@@ -94,41 +95,24 @@ final class LaunchDefaults {
                             Map.of("image_ref", reference),
                             "reading the image")
                     .as(Inspection.class);
-            return new ImageFacts(tcpPorts(found.exposedPorts().stream()), found.volumes());
+            return new ImageFacts(
+                    ImageFacts.tcpPorts(found.exposedPorts().stream()), found.volumes(), found.healthCheck());
         } catch (CliException e) {
             if (session.shell().interrupts().raised()) {
                 throw e;
             }
-            warnings.add("check the ports and volumes in vt.toml, because " + reference + " could not be read: "
-                    + e.error().message());
+            warnings.add("check the ports, volumes and health check in vt.toml, because " + reference
+                    + " could not be read: " + e.error().message());
             return ImageFacts.NONE;
         }
     }
 
-    /** Reads the last stage, but not the image that it is based on. */
-    static ImageFacts ofDockerfile(Path dockerfile) throws IOException {
-        String[] stages = InputFiles.text(dockerfile).split("(?im)^\\s*FROM\\s", -1);
-        String stage = stages[stages.length - 1];
-        return new ImageFacts(
-                tcpPorts(arguments(stage, "EXPOSE")),
-                arguments(stage, "VOLUME")
-                        .filter(path -> path.matches("/[^$]+"))
-                        .distinct()
-                        .toList());
-    }
-
-    private static Stream<String> arguments(String stage, String instruction) {
-        return stage.lines()
-                .filter(line -> line.matches("(?i)\\s*" + instruction + "\\s.*"))
-                .flatMap(Pattern.compile("[\\s\\[\\],\"]+")::splitAsStream);
-    }
-
-    private static List<Integer> tcpPorts(Stream<String> exposed) {
-        return exposed.map(TCP_PORT::matcher)
-                .filter(Matcher::matches)
-                .map(port -> Integer.valueOf(port.group(1)))
-                .filter(port -> port <= 65_535)
-                .sorted()
-                .toList();
+    /** Returns the image's health check if it can be written to the manifest, and warns otherwise. */
+    @Nullable
+    ImageHealthCheck healthCheck(ImageFacts image) {
+        ImageHealthCheck check = image.healthCheck();
+        Optional<String> obstacle = check == null ? Optional.empty() : CommandCheck.obstacle(check.command());
+        obstacle.ifPresent(reason -> warnings.add("the HEALTHCHECK of the image does not run, because " + reason));
+        return obstacle.isPresent() ? null : check;
     }
 }

@@ -4,11 +4,14 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
+import dev.vt.cli.launch.convert.CommandCheck;
 import dev.vt.cli.output.Table;
+import dev.vt.images.ImageHealthCheck;
 import dev.vt.kernel.NearestName;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -21,13 +24,15 @@ public final class Starters {
      * @param image null if a Dockerfile builds it
      * @param port the port on which the process listens
      * @param hostname null if there is none
+     * @param healthCheck that of the image; null if there is none
      */
     record Values(
             String app,
             String project,
             @Nullable String image,
             int port,
-            @Nullable String hostname) {}
+            @Nullable String hostname,
+            @Nullable ImageHealthCheck healthCheck) {}
 
     /**
      * A manifest template.
@@ -42,7 +47,7 @@ public final class Starters {
 
         /** Renders the manifest with the default port and no hostname. */
         public String manifest(String app, String project, String image) {
-            return manifest(new Values(app, project, image, port(List.of()), null));
+            return manifest(new Values(app, project, image, port(List.of()), null, null));
         }
 
         /** The best of the ports that an image exposes, or the default. */
@@ -76,10 +81,21 @@ public final class Starters {
                     [processes.%1$s.secrets]
                     env = true
                     """.formatted(process);
-            return head + image + settings + (ports.isEmpty() ? "" : listener(process, values));
+            return head
+                    + image
+                    + settings
+                    + (ports.isEmpty() ? health(values, Optional.empty()) : listener(process, values));
         }
 
-        /** The health check only connects: a stock image may answer any path with an error or a redirect. */
+        /** Without a check of the image, it only connects: a stock image may answer any path with an error or a redirect. */
+        private String health(Values values, Optional<String> port) {
+            ImageHealthCheck check = values.healthCheck();
+            return check != null
+                    ? CommandCheck.render(process(), check, port)
+                    : port.map(each -> "\n[processes." + process() + ".health]\nport = \"" + each + "\"\n")
+                            .orElse("");
+        }
+
         private String listener(String process, Values values) {
             String portName = name.equals("web") ? "http" : name.equals("static") ? "https" : name;
             return """
@@ -87,15 +103,13 @@ public final class Starters {
                     [[processes.%1$s.ports]]
                     name = "%2$s"
                     internal = %3$d
-
-                    [processes.%1$s.health]
-                    port = "%2$s"
-
+                    %5$s
                     [[routes]]
                     %4$s
                     process = "%1$s"
                     port = "%2$s"
-                    """.formatted(process, portName, values.port(), route(values));
+                    """.formatted(
+                            process, portName, values.port(), route(values), health(values, Optional.of(portName)));
         }
 
         private String route(Values values) {

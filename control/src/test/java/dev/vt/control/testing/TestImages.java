@@ -3,6 +3,7 @@ package dev.vt.control.testing;
 import dev.vt.control.apps.release.ImageSource;
 import dev.vt.control.apps.release.ReleaseImage;
 import dev.vt.images.ImageConfig;
+import dev.vt.images.ImageHealthCheck;
 import dev.vt.images.RegistryCredentials;
 import dev.vt.images.client.RegistryRoute;
 import dev.vt.kernel.Digests;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** An in-memory image registry. Thread-safe. */
 public final class TestImages implements ImageSource {
@@ -25,6 +27,10 @@ public final class TestImages implements ImageSource {
     }
 
     public String put(String reference, String content, List<String> volumes) {
+        return put(reference, content, volumes, null);
+    }
+
+    public String put(String reference, String content, List<String> volumes, @Nullable ImageHealthCheck check) {
         String digest = "sha256:" + Digests.sha256Hex(content.getBytes(StandardCharsets.UTF_8));
         ImageConfig config = new ImageConfig(
                 "linux",
@@ -36,7 +42,8 @@ public final class TestImages implements ImageSource {
                 null,
                 null,
                 List.of("8443/tcp"),
-                volumes);
+                volumes,
+                check);
         images.put(
                 reference,
                 new ReleaseImage(

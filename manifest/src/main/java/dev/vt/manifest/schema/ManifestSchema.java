@@ -193,7 +193,7 @@ public final class ManifestSchema {
                             .or("tcp"),
                     key(
                             "command",
-                            ARGV,
+                            new ListShape(text(1, 65_536), 1, 64),
                             "Command of a command check, run in the instance; it passes with exit code 0."),
                     key("path", formed(1, 1024, "/.*", "a path that starts with /"), "Request path of an http check."),
                     key(

@@ -5,12 +5,14 @@ import dev.vt.cli.core.Names;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.launch.convert.ComposePorts.Published;
+import dev.vt.images.ImageHealthCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,7 @@ final class ComposeConverter {
                 .orElse(null);
         select();
         ComposeVolumes volumes = new ComposeVolumes(project, out);
+        Map<String, ImageHealthCheck> imageChecks = new HashMap<>();
         for (Map.Entry<String, ProcessDraft> entry : processes.entrySet()) {
             Section service = services.table(entry.getKey());
             ProcessDraft process = entry.getValue();
@@ -67,6 +70,7 @@ final class ComposeConverter {
             ports(entry.getKey(), service, process, image);
             List<String> mounted = volumes.convert(service, process);
             if (!runsOnce(entry.getKey())) {
+                Optional.ofNullable(image.healthCheck()).ifPresent(check -> imageChecks.put(entry.getKey(), check));
                 out.mountImageVolumes(
                         process,
                         service.path("image"),
@@ -77,7 +81,12 @@ final class ComposeConverter {
             restart(entry.getKey(), service, process);
         }
         route();
-        processes.forEach((name, process) -> ComposeHealth.convert(services.table(name), process, out));
+        processes.forEach((name, process) -> ComposeHealth.convert(
+                services.table(name),
+                imageChecks.get(name),
+                condition(processes.keySet(), name, "service_healthy"),
+                process,
+                out));
         processes.forEach(this::reportDifferences);
         reportRest();
         return out;

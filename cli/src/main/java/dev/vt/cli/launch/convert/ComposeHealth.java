@@ -1,32 +1,48 @@
 package dev.vt.cli.launch.convert;
 
+import dev.vt.images.ImageHealthCheck;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Converts the {@code healthcheck} of a service to a command check. */
+/** Converts the {@code healthcheck} of a service to a command check. What it leaves out comes from the image's {@code HEALTHCHECK}. */
 final class ComposeHealth {
-    /** Docker's default for both the interval and the time limit. */
-    private static final int DEFAULT_SECONDS = 30;
+    private static final ImageHealthCheck NOTHING = new ImageHealthCheck(List.of(), 0, 0, 0, 0);
 
     private ComposeHealth() {}
 
-    static void convert(Section service, ProcessDraft process, Conversion out) {
+    /** @param awaited whether another service waits for this one to be healthy */
+    static void convert(
+            Section service,
+            @Nullable ImageHealthCheck ofImage,
+            boolean awaited,
+            ProcessDraft process,
+            Conversion out) {
         Section check = service.table("healthcheck");
-        Optional<Withheld> withheld = check.withheld("test");
         List<String> test = check.texts("test");
-        if (check.keys().isEmpty()
+        if (check.keys().isEmpty() && ofImage == null
                 || check.text("disable").equals(Optional.of("true"))
                 || test.equals(List.of("NONE"))) {
             check.useAll();
             return;
         }
-        List<String> command = command(check.peek("test") instanceof String, test);
-        Optional<String> obstacle = withheld.or(() ->
-                        Credentials.inCommand(command) ? Optional.of(new Withheld.Credential("")) : Optional.empty())
+        ImageHealthCheck inherited = Objects.requireNonNullElse(ofImage, NOTHING);
+        List<String> command = switch (check.peek("test")) {
+            case null -> inherited.command();
+            case String line -> ImageHealthCheck.command(List.of("CMD-SHELL", line));
+            default -> ImageHealthCheck.command(test);
+        };
+        Optional<String> obstacle = check.withheld("test")
                 .map(Withheld::reason)
-                .or(() -> command.isEmpty()
-                        ? Optional.of("the test is not CMD or CMD-SHELL with a command")
-                        : Optional.empty());
+                .or(() -> CommandCheck.obstacle(command))
+                .or(() -> Optional.of("the test is not CMD or CMD-SHELL with a command")
+                        .filter(_ -> command.isEmpty()))
+                // Docker only marks a worker unhealthy that fails the check of its image's server; vt would stop it.
+                .or(() -> Optional.of("it is the HEALTHCHECK of the image, and the service has its own command")
+                        .filter(_ -> check.keys().isEmpty()
+                                && !awaited
+                                && (service.peek("command") != null || service.peek("entrypoint") != null)));
         if (obstacle.isPresent()) {
             check.useAll();
             out.skip(
@@ -37,33 +53,19 @@ final class ComposeHealth {
                                     : "when port " + process.ports.getFirst() + " accepts connections"));
             return;
         }
-        int interval = check.scalar("interval", Values.seconds("s", 1, 3600)).orElse(DEFAULT_SECONDS);
-        int timeout = check.scalar("timeout", Values.seconds("s", 1, 3600)).orElse(DEFAULT_SECONDS);
         // A starting instance is checked every second anyway.
         check.use("start_interval");
-        process.health
-                .set("type", "command")
-                .set("command", command)
-                // The images of databases first start a server without TCP, on which their usual checks already pass.
-                .set("port", process.ports.stream().findFirst())
-                .set("interval_seconds", Math.max(interval, timeout))
-                .set("timeout_seconds", timeout)
-                .set("grace_period_seconds", check.scalar("start_period", Values.seconds("s", 0, 3600)))
-                .set("failure_threshold", check.scalar("retries", Values.integer(1, 100)));
+        ImageHealthCheck merged = new ImageHealthCheck(
+                command,
+                seconds(check, "interval").orElse(inherited.intervalSeconds()),
+                seconds(check, "timeout").orElse(inherited.timeoutSeconds()),
+                seconds(check, "start_period").orElse(inherited.startPeriodSeconds()),
+                check.scalar("retries", Values.integer(1, CommandCheck.MAX_RETRIES))
+                        .orElse(inherited.retries()));
+        CommandCheck.write(process.health, merged, process.ports.stream().findFirst());
     }
 
-    private static List<String> command(boolean isLine, List<String> test) {
-        if (isLine) {
-            return List.of("/bin/sh", "-c", test.getFirst());
-        }
-        if (test.size() < 2) {
-            return List.of();
-        }
-        List<String> rest = test.subList(1, test.size());
-        return switch (test.getFirst()) {
-            case "CMD" -> rest;
-            case "CMD-SHELL" -> List.of("/bin/sh", "-c", String.join(" ", rest));
-            default -> List.of();
-        };
+    private static Optional<Integer> seconds(Section check, String key) {
+        return check.scalar(key, Values.seconds("s", 0, CommandCheck.MAX_SECONDS));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vt.cli.error.CliException;
+import dev.vt.images.ImageHealthCheck;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.ManifestResult;
 import dev.vt.manifest.Manifests;
@@ -85,8 +86,8 @@ class ComposeConversionTest {
     @Test
     void aStackBecomesOneAppWithAStartOrder() throws IOException {
         write(".env", "VERSION=1.4.2\n");
-        images.put("postgres:17", new ImageFacts(List.of(5432), List.of("/var/lib/postgresql/data")));
-        images.put("flows:1.4.2", new ImageFacts(List.of(5678), List.of()));
+        images.put("postgres:17", new ImageFacts(List.of(5432), List.of("/var/lib/postgresql/data"), null));
+        images.put("flows:1.4.2", new ImageFacts(List.of(5678), List.of(), null));
 
         Result result = convert("""
                 services:
@@ -338,5 +339,26 @@ class ComposeConversionTest {
                 .contains("services.secret.healthcheck: the command does not run")
                 .doesNotContain("off.health", "shell.health");
         assertThat(result.text() + result.skipped()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void theHealthCheckOfTheImageAppliesUnlessTheServiceChangesIt() throws IOException {
+        images.put(
+                "shop:1", new ImageFacts(List.of(80), List.of(), new ImageHealthCheck(List.of("/check"), 20, 3, 0, 0)));
+
+        Result result = convert("""
+                services:
+                  web: {image: "shop:1", ports: ["80:80"]}
+                  slow: {image: "shop:1", healthcheck: {interval: 1m}}
+                  unchecked: {image: "shop:1", healthcheck: {test: [NONE]}}
+                  worker: {image: "shop:1", command: work}
+                """);
+
+        String check = "health]\ntype = \"command\"\ncommand = [\"/check\"]\nport = 80\ninterval_seconds = ";
+        assertThat(result.text)
+                .contains("web." + check + "20\ntimeout_seconds = 3", "slow." + check + "60\ntimeout_seconds = 3")
+                .contains("unchecked.health]\nport = 80\n")
+                .doesNotContain("worker.health");
+        assertThat(result.skipped()).contains("services.worker.healthcheck", "the service has its own command");
     }
 }

@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param digest the digest that the tag pointed to: an index or a single manifest
  * @param platforms the manifest that nodes pull for each platform; never empty
- * @param config the image's runtime configuration: entrypoint, cmd, env, working_dir, user, stop_signal, exposed_ports, volumes
+ * @param config the image's runtime configuration: entrypoint, cmd, env, working_dir, user, stop_signal, exposed_ports, volumes,
+ *     health_check
  */
 public record ReleaseImage(String digest, List<PlatformDigest> platforms, JsonNode config) {
     public ReleaseImage {

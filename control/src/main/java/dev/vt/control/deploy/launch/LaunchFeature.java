@@ -93,6 +93,7 @@ public final class LaunchFeature implements Feature {
         ObjectNode out = Json.object().put("image_digest", image.digest());
         image.config().path("exposed_ports").forEach(out.putArray("exposed_ports")::add);
         image.volumes().forEach(out.putArray("volumes")::add);
+        image.config().optional("health_check").ifPresent(check -> out.set("health_check", check));
         return Reply.ok(out);
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
+import dev.vt.images.ImageHealthCheck;
 import dev.vt.kernel.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,5 +56,18 @@ class LaunchFeatureTest {
                         .path("exposed_ports")
                         .toString())
                 .isEqualTo("[\"8443/tcp\"]");
+    }
+
+    @Test
+    void theHealthCheckOfAnImageIsReported() {
+        Shop shop = Shop.on(server);
+        ImageHealthCheck check = new ImageHealthCheck(List.of("/bin/check"), 5, 3, 0, 2);
+        server.images().put("registry.test/web:1", "web", List.of(), check);
+
+        assertThat(shop.client()
+                        .post(shop.app() + "/inspect-image", Json.object().put("image_ref", "registry.test/web:1"))
+                        .json()
+                        .path("health_check"))
+                .isEqualTo(Json.toTree(check));
     }
 }
