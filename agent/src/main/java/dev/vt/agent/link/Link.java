@@ -18,10 +18,13 @@ import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -174,25 +177,18 @@ public final class Link {
         try {
             call.write(FromNode.newBuilder().setHello(node.hello()).build());
             Thread.ofVirtual().name("link-read/" + server).start(() -> read(call, received));
-            long sent = 0;
+            Map<Long, Instant> resendAt = Map.of();
             Instant nextHeartbeat = timeline.instant();
-            Instant nextResend = timeline.instant().plus(RESEND);
             while (true) {
                 Instant now = timeline.instant();
-                if (!now.isBefore(nextResend)) {
-                    sent = 0;
-                    nextResend = now.plus(RESEND);
-                }
-                for (StatusOutbox.Waiting status : outbox.after(sent)) {
-                    call.write(status.message());
-                    sent = status.sequence();
-                }
+                resendAt = sendStatuses(call, resendAt, now);
                 if (!now.isBefore(nextHeartbeat)) {
                     call.write(
                             FromNode.newBuilder().setHeartbeat(node.heartbeat()).build());
                     nextHeartbeat = now.plus(heartbeatInterval());
                 }
-                Optional<Wake> wake = mailbox.take(nextHeartbeat.isBefore(nextResend) ? nextHeartbeat : nextResend);
+                Optional<Wake> wake = mailbox.take(
+                        resendAt.values().stream().reduce(nextHeartbeat, BinaryOperator.minBy(Instant::compareTo)));
                 if (wake.isEmpty()) {
                     if (mailbox.isFinished()) {
                         call.halfClose();
@@ -219,6 +215,28 @@ public final class Link {
         } finally {
             call.cancel("link closed", null);
         }
+    }
+
+    /**
+     * Sends the new statuses, and again those that have waited for {@link #RESEND}. A follower takes a repeated status
+     * as a sign that the leader is out of reach, so each status has its own time.
+     *
+     * @return when to send each pending status again, by sequence number
+     */
+    private Map<Long, Instant> sendStatuses(
+            BlockingClientCall<FromNode, ToNode> call, Map<Long, Instant> resendAt, Instant now)
+            throws StatusException, InterruptedException {
+        Map<Long, Instant> next = new HashMap<>();
+        for (StatusOutbox.Waiting status : outbox.pending()) {
+            Instant due = resendAt.get(status.sequence());
+            if (due != null && now.isBefore(due)) {
+                next.put(status.sequence(), due);
+            } else if (due == null || outbox.repeat(status.sequence())) {
+                call.write(status.message());
+                next.put(status.sequence(), now.plus(RESEND));
+            }
+        }
+        return next;
     }
 
     private void read(BlockingClientCall<FromNode, ToNode> call, AtomicBoolean received) {

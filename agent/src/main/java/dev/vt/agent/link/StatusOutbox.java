@@ -16,25 +16,38 @@ import dev.vt.api.proto.VmStatus;
 import dev.vt.api.proto.VolumeStatus;
 import dev.vt.kernel.Json;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
 
 /**
  * Holds the newest unacknowledged status of each instance, VM, volume and job, in one sequence. Each link sends them
  * when it connects and as they arrive. Thread-safe; callbacks run outside the lock.
+ *
+ * <p>Any server stores a status that it gets twice, so a slow one can store it over a newer status. Its acknowledgement
+ * reveals that, and the newer status is then sent again.
  */
 public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.Outbox, VmOutbox {
+    private static final int MAX_REPEATED = 4096;
+
     private final Map<String, Entry> waiting = new HashMap<>();
+    /** The statuses that were sent twice on one link, by sequence number. */
+    private final NavigableMap<Long, Entry> repeated = new TreeMap<>();
+    /** The newest status of each object in {@link #repeated}. */
+    private final Map<String, Entry> newest = new HashMap<>();
+
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private long sequence;
 
-    private record Entry(long sequence, String object, FromNode message, Runnable onAcknowledged) {}
+    private record Entry(
+            long sequence, String object, LongFunction<FromNode> status, FromNode message, Runnable onAcknowledged) {}
 
     /** A status that is ready to send. */
     record Waiting(long sequence, FromNode message) {}
@@ -61,11 +74,15 @@ public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.O
 
     /** @param object the object's id; prefixes make ids unique across kinds */
     private void report(String object, LongFunction<FromNode> toWire, Runnable onAcknowledged) {
-        synchronized (this) {
-            sequence++;
-            waiting.put(object, new Entry(sequence, object, toWire.apply(sequence), onAcknowledged));
-        }
+        enqueue(object, toWire, onAcknowledged);
         listeners.forEach(Runnable::run);
+    }
+
+    private synchronized void enqueue(String object, LongFunction<FromNode> status, Runnable onAcknowledged) {
+        sequence++;
+        Entry entry = new Entry(sequence, object, status, status.apply(sequence), onAcknowledged);
+        waiting.put(object, entry);
+        newest.replace(object, entry);
     }
 
     /** Registers a listener that runs on the reporter's thread after each report. It must not block. */
@@ -77,33 +94,62 @@ public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.O
         listeners.remove(listener);
     }
 
-    /** Returns the pending statuses after this sequence number, oldest first. */
-    synchronized List<Waiting> after(long last) {
-        List<Entry> entries = new ArrayList<>(waiting.values());
-        entries.removeIf(entry -> entry.sequence() <= last);
-        entries.sort(Comparator.comparingLong(Entry::sequence));
-        return entries.stream()
+    /** Returns the pending statuses, oldest first. */
+    synchronized List<Waiting> pending() {
+        return waiting.values().stream()
+                .sorted(Comparator.comparingLong(Entry::sequence))
                 .map(entry -> new Waiting(entry.sequence(), entry.message()))
                 .toList();
     }
 
-    /**
-     * Removes an acknowledged status. An unknown sequence number is ignored, because a newer status has replaced it.
-     */
-    void acknowledge(long acknowledged) {
-        Runnable callback = null;
-        synchronized (this) {
-            for (Entry entry : waiting.values()) {
-                if (entry.sequence() == acknowledged) {
-                    callback = entry.onAcknowledged();
-                    waiting.remove(entry.object());
-                    break;
-                }
+    /** Records that a link is about to send a status again. Returns false if it is no longer pending. */
+    synchronized boolean repeat(long number) {
+        Optional<Entry> found = find(number);
+        found.ifPresent(entry -> {
+            repeated.put(number, entry);
+            newest.put(entry.object(), entry);
+        });
+        if (repeated.size() > MAX_REPEATED) {
+            String object = repeated.pollFirstEntry().getValue().object();
+            if (repeated.values().stream().noneMatch(entry -> entry.object().equals(object))) {
+                newest.remove(object);
             }
         }
-        if (callback != null) {
-            callback.run();
+        return found.isPresent();
+    }
+
+    /** Removes an acknowledged status. If a newer one has replaced it, that one stays or is sent again. */
+    void acknowledge(long number) {
+        Optional<Entry> acknowledged;
+        boolean overwritten;
+        synchronized (this) {
+            acknowledged = find(number);
+            acknowledged.ifPresent(entry -> waiting.remove(entry.object()));
+            overwritten = enqueueAgainIfOutdated(number);
         }
+        acknowledged.ifPresent(entry -> entry.onAcknowledged().run());
+        if (overwritten) {
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    private boolean enqueueAgainIfOutdated(long acknowledged) {
+        Entry stored = repeated.get(acknowledged);
+        Entry current = stored == null ? null : newest.get(stored.object());
+        if (stored == null || current == null || current.status().equals(stored.status())) {
+            return false;
+        }
+        enqueue(
+                current.object(),
+                current.status(),
+                waiting.containsKey(current.object()) ? current.onAcknowledged() : () -> {});
+        return true;
+    }
+
+    private Optional<Entry> find(long number) {
+        return waiting.values().stream()
+                .filter(entry -> entry.sequence() == number)
+                .findFirst();
     }
 
     public synchronized int size() {
