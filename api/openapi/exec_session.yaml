@@ -41,6 +41,21 @@ paths:
       responses:
         "201": { $ref: "#/components/responses/ExecSessionMutation" }
         "200": { $ref: "#/components/responses/ExecSessionMutation" }
+  /v1/orgs/{org_id}/snapshots/{snapshot_id}/download:
+    post:
+      operationId: snapshots.download
+      summary: Create a single-use grant for an exec session whose output is the snapshot's files as a tar archive
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                reason: { type: [string, "null"], maxLength: 500 }
+      responses:
+        "201": { $ref: "#/components/responses/ExecSessionMutation" }
+        "200": { $ref: "#/components/responses/ExecSessionMutation" }
   /v1/orgs/{org_id}/exec-sessions:
     get:
       operationId: exec_sessions.list

@@ -130,6 +130,41 @@ paths:
                 number: { type: integer, minimum: 1 }
       responses:
         "200": { $ref: "#/components/responses/SecretMutation" }
+  /v1/orgs/{org_id}/envs/{env_id}/secrets/copy:
+    post:
+      operationId: secrets.copy
+      summary: Copy variables from another environment; also needs deploys:write, and an admin if that one is protected
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [from_env_id, keys]
+              properties:
+                from_env_id: { $ref: "#/components/schemas/Id" }
+                keys: { type: array, minItems: 1, maxItems: 256, items: { type: string } }
+      responses:
+        "200": { $ref: "#/components/responses/SecretMutation" }
+  /v1/orgs/{org_id}/envs/{env_id}/secrets/export:
+    post:
+      operationId: secrets.export
+      summary: Read the values; needs an owner who entered a password or signed in to the CLI within the last 10 minutes
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: { type: object }
+      responses:
+        "200":
+          description: The current values by name
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [values]
+                properties:
+                  values: { type: object, additionalProperties: { $ref: "#/components/schemas/SecretValue" } }
   /v1/orgs/{org_id}/envs/{env_id}/secrets/confirm-none:
     post:
       operationId: secrets.confirm_none

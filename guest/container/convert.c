@@ -55,26 +55,23 @@ static bool restrict_system_calls(void) {
 }
 
 // Called before the target is opened, so the reader never has it. The reader reports only an exit status.
-static pid_t start_reader(const char *source, int *stream) {
-    int ends[2];
+static pid_t start_reader(const char *source, int out, bool for_archive) {
     int device = open_disk(source, true);
     pid_t parent = getpid();
-    pid_t reader = pipe2(ends, O_CLOEXEC) == 0 ? fork() : -1;
+    pid_t reader = fork();
     if (reader < 0) {
         die("start the reader");
     }
     if (reader == 0) {
         struct rlimit memory = {READER_MEMORY, READER_MEMORY};
-        if (dup2(device, STDIN_FILENO) < 0 || dup2(ends[1], STDOUT_FILENO) < 0 || setrlimit(RLIMIT_AS, &memory) < 0 ||
+        if (dup2(device, STDIN_FILENO) < 0 || dup2(out, STDOUT_FILENO) < 0 || setrlimit(RLIMIT_AS, &memory) < 0 ||
             !drop_privileges(0, parent) || syscall(SYS_close_range, STDERR_FILENO, ~0u, 0) < 0 || !restrict_system_calls()) {
             die("confine the reader");
         }
-        tree_read_ext4(STDIN_FILENO, STDOUT_FILENO);
+        tree_read_ext4(STDIN_FILENO, STDOUT_FILENO, for_archive);
         _exit(0);
     }
     close(device);
-    close(ends[1]);
-    *stream = ends[0];
     return reader;
 }
 
@@ -94,9 +91,14 @@ static int enter_target(const char *target) {
 }
 
 int convert(const char *source, const char *target) {
-    int stream;
+    int ends[2];
+    if (pipe2(ends, O_CLOEXEC) < 0) {
+        die("start the reader");
+    }
+    int stream = ends[0];
     pid_t agent = getppid();
-    pid_t reader = start_reader(source, &stream);
+    pid_t reader = start_reader(source, ends[1], false);
+    close(ends[1]);
     int root = enter_target(target);
     if (!drop_privileges(CAP_TO_MASK(CAP_CHOWN) | CAP_TO_MASK(CAP_DAC_OVERRIDE) | CAP_TO_MASK(CAP_FOWNER) | CAP_TO_MASK(CAP_FSETID) |
                              CAP_TO_MASK(CAP_MKNOD) | CAP_TO_MASK(CAP_SETFCAP),
@@ -122,4 +124,12 @@ int convert(const char *source, const char *target) {
         die("flush the new file system");
     }
     return result;
+}
+
+int read_tree(const char *source) {
+    int status;
+    if (waitpid(start_reader(source, STDOUT_FILENO, true), &status, 0) < 0) {
+        die("wait for the reader");
+    }
+    return WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_DAMAGED;
 }

@@ -10,4 +10,7 @@
 // Returns 0 once all files are on TARGET's disk, or an exit status of host.h. SOURCE is never changed.
 int convert(const char *source, const char *target);
 
+// Writes the files of the ext4 file system in `source` to standard output, as the stream of tree.h for an archive. Returns an exit status.
+int read_tree(const char *source);
+
 #endif

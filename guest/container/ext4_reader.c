@@ -19,6 +19,7 @@ static const uint32_t XATTR_MAGIC = 0xea020000;
 static struct {
     int device;
     int out;
+    bool for_archive;
     uint32_t block_size;
     uint64_t blocks;
     uint32_t inodes;
@@ -348,6 +349,21 @@ static bool was_seen(uint32_t number) {
 
 static run_visitor emit_children;
 
+static void emit_inode(struct inode *inode) {
+    uint32_t type = type_of(inode);
+    if (fs.for_archive) {
+        emit_attributes(inode);
+    }
+    if (type == S_IFDIR || type == S_IFREG) {
+        walk_blocks(inode, type == S_IFDIR ? emit_children : emit_data);
+    }
+    if (fs.for_archive) {
+        emit(TREE_END, 0, NULL, 0);
+    } else {
+        emit_attributes(inode);
+    }
+}
+
 static void emit_entry(uint32_t number, int depth, const uint8_t *name, size_t length) {
     struct inode *inode = read_inode(number, depth);
     uint32_t type = type_of(inode);
@@ -356,10 +372,7 @@ static void emit_entry(uint32_t number, int depth, const uint8_t *name, size_t l
         emit(TREE_LINK, number, name, length);
     } else {
         emit_create(inode, name, length);
-        if (type == S_IFDIR || type == S_IFREG) {
-            walk_blocks(inode, type == S_IFDIR ? emit_children : emit_data);
-        }
-        emit_attributes(inode);
+        emit_inode(inode);
     }
     free(inode);
 }
@@ -381,14 +394,14 @@ static void emit_children(const struct inode *inode, uint64_t logical, uint64_t 
     }
 }
 
-void tree_read_ext4(int device, int out) {
+void tree_read_ext4(int device, int out, bool for_archive) {
+    fs.for_archive = for_archive;
     fs.device = device;
     fs.out = out;
     read_superblock();
     struct inode *root = read_inode(ROOT_INODE, 0);
     require(type_of(root) == S_IFDIR && !was_seen(ROOT_INODE));
-    walk_blocks(root, emit_children);
-    emit_attributes(root);
+    emit_inode(root);
     free(root);
     free(fs.seen);
 }

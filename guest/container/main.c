@@ -161,6 +161,9 @@ int main(int argc, char **argv) {
     if (argc == 4 && strcmp(argv[1], "convert") == 0) {
         return convert(argv[2], argv[3]);
     }
+    if (argc == 3 && strcmp(argv[1], "read") == 0) {
+        return read_tree(argv[2]);
+    }
     if (argc == 5 && strcmp(argv[1], "freeze") == 0) {
         return volume_freeze(argv[2], argv[3], atoi(argv[4]));
     }

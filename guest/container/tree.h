@@ -4,9 +4,12 @@
 //   stream = contents of the root, attributes
 //   entry  = CREATE, (DATA… of a file | entry… of a directory), attributes  |  LINK
 //   attributes = OWNER, XATTR…, FINISH
+//
+// For an archive, which needs them first, the attributes precede the contents, and END follows those. dev.vt.agent.volume.TreeArchive reads that form.
 #ifndef VT_TREE_H
 #define VT_TREE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 enum { TREE_MAX_PAYLOAD = 256 << 10, TREE_MAX_DEPTH = 2048 };
@@ -18,6 +21,7 @@ enum tree_kind {
     TREE_XATTR,       // payload: the name, NUL, the value
     TREE_FINISH,      // number: an id for later hard links, or 0. Payload: struct tree_finish
     TREE_LINK,        // number: the id of a finished entry. Payload: the name
+    TREE_END,         // only for an archive
 };
 
 struct tree_record {
@@ -45,7 +49,7 @@ struct tree_finish {
 
 // Writes the tree of the ext4 file system in `device` to `out`. The journal must have been replayed. Exits with EXIT_DAMAGED or
 // EXIT_UNSUPPORTED on failure. It only reads, writes and allocates memory.
-void tree_read_ext4(int device, int out);
+void tree_read_ext4(int device, int out, bool for_archive);
 
 // Creates the tree from `in` in the working directory, which must be an empty root. Returns 0 or an exit status.
 int tree_write(int in);

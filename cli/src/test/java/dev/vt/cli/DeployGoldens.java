@@ -307,7 +307,7 @@ final class DeployGoldens extends GoldenCases {
         return api.on("PATCH " + E + "/scale", mutation("scale.set", "applied", scale(3), NONE, "env=" + ENV));
     }
 
-    private static String scale(int desired) {
+    static String scale(int desired) {
         return "{\"env_id\":\"" + ENV + "\",\"org_id\":\"" + ORG
                 + "\",\"resource_version\":4,\"processes\":[{\"process_type\":\"web\",\"desired\":" + desired
                 + ",\"wanted\":" + desired

@@ -50,6 +50,14 @@ class ManifestKeyEffectsTest {
             "is a note for readers",
             "image.ref",
             "selects the image when a release is created",
+            "image.build.context",
+            "is read by the client's build",
+            "image.build.dockerfile",
+            "is read by the client's build",
+            "image.build.target",
+            "is read by the client's build",
+            "image.build.args",
+            "is read by the client's build",
             "processes.image",
             "selects the image of a process when a release is created");
 

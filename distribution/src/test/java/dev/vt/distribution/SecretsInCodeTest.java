@@ -34,18 +34,22 @@ class SecretsInCodeTest {
             "com/google/crypto/");
 
     /** The classes that may read a secret's bytes, each with its reason. Review any addition carefully. */
-    private static final Map<String, String> REVEAL = new TreeMap<>(Map.of(
-            "dev/vt/manifest/secrets/SecretBundle", "writes the file that is delivered",
-            "dev/vt/control/apps/secret/OrgFingerprints$OrgKey", "hashes them with the org's key",
-            "dev/vt/control/apps/secret/SealedMaterial", "seals them",
-            "dev/vt/control/apps/secret/SecretVault", "parses a file that it opened",
-            "dev/vt/control/apps/secret/SecretEdit", "copies what an edit leaves as it is",
-            "dev/vt/control/apps/secret/SecretHandlers", "shows a generated value once",
-            "dev/vt/control/compute/exec/ArgvRedaction", "takes them out of commands",
-            "dev/vt/control/compute/SecretFileDelivery", "hands them to the node that has the instance",
-            "dev/vt/control/storage/volumebackup/BackupStores",
-                    "hands a store's credentials to the node that has the job",
-            "dev/vt/cli/secret/SecretsFile", "sends what a person imports"));
+    private static final Map<String, String> REVEAL = new TreeMap<>(Map.ofEntries(
+            Map.entry("dev/vt/manifest/secrets/SecretBundle", "writes the file that is delivered"),
+            Map.entry("dev/vt/control/apps/secret/OrgFingerprints$OrgKey", "hashes them with the org's key"),
+            Map.entry("dev/vt/control/apps/secret/SealedMaterial", "seals them"),
+            Map.entry("dev/vt/control/apps/secret/SecretVault", "parses a file that it opened"),
+            Map.entry("dev/vt/control/apps/secret/SecretEdit", "copies what an edit leaves as it is"),
+            Map.entry(
+                    "dev/vt/control/apps/secret/SecretHandlers",
+                    "shows a generated value once, and exports values to an owner"),
+            Map.entry("dev/vt/control/compute/exec/ArgvRedaction", "takes them out of commands"),
+            Map.entry("dev/vt/control/compute/SecretFileDelivery", "hands them to the node that has the instance"),
+            Map.entry(
+                    "dev/vt/control/storage/volumebackup/BackupStores",
+                    "hands a store's credentials to the node that has the job"),
+            Map.entry("dev/vt/cli/export/ComposeProject", "writes the files of an export"),
+            Map.entry("dev/vt/cli/secret/SecretsFile", "sends what a person imports")));
 
     private static Map<String, ClassModel> classes(String... modules) throws IOException {
         Map<String, ClassModel> out = new HashMap<>();

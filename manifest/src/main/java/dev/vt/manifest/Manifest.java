@@ -3,11 +3,13 @@ package dev.vt.manifest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Digests;
+import dev.vt.kernel.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 
 /** A valid manifest in normalized form. Immutable. */
 public final class Manifest {
@@ -38,7 +40,7 @@ public final class Manifest {
         return normalized.path("schema_version").asText();
     }
 
-    /** Returns {@code sha256:} and the hash of the normalized JSON without {@code app} and {@code image.ref}. */
+    /** Returns {@code sha256:} and the hash of the normalized JSON without {@code app}, {@code image.ref} and {@code image.build}. */
     public String hash() {
         return hashOf(normalized);
     }
@@ -46,7 +48,7 @@ public final class Manifest {
     static String hashOf(ObjectNode document) {
         ObjectNode hashed = document.deepCopy();
         hashed.remove("app");
-        hashed.withObject("/image").remove("ref");
+        hashed.withObject("/image").remove(List.of("ref", "build"));
         hashed.path("processes")
                 .forEach(process ->
                         ((ObjectNode) process).remove(List.of(Normalizer.EXPLICIT_TERM, Normalizer.FIRST_PORT)));
@@ -81,6 +83,26 @@ public final class Manifest {
                 .forEach(process -> images.put(
                         process.getKey(), process.getValue().get("image").asText()));
         return images;
+    }
+
+    /** @param reference returns the new reference, given a process that has its own image and the old one */
+    public Manifest withProcessImages(BinaryOperator<String> reference) {
+        ObjectNode changed = normalized();
+        processImages()
+                .forEach((process, image) -> changed.withObjectProperty("processes")
+                        .withObjectProperty(process)
+                        .put("image", reference.apply(process, image)));
+        return new Manifest(changed);
+    }
+
+    public BuildSpec build() {
+        JsonNode build = normalized.path("image").path("build");
+        return build.isObject() ? Json.convert(build, BuildSpec.class) : BuildSpec.DEFAULT;
+    }
+
+    /** Returns a {@code vt.toml} with the same hash. It has no comments, and omits the keys that have their default. */
+    public String text() {
+        return TomlText.ofManifest(normalized());
     }
 
     public List<String> processNames() {

@@ -86,12 +86,15 @@ public final class Manifests {
         }
         return switch (TomlDocument.read(utf8)) {
             case TomlDocument.Parsed parsed -> new Source.Good(parsed);
-            case TomlDocument.Broken broken ->
-                new Source.Bad(broken.errors().stream()
-                        .map(e -> new Finding(FindingCode.E_SYNTAX, "", e.line(), e.column(), e.message(), null))
-                        .sorted(Finding.IN_ORDER)
-                        .toList());
+            case TomlDocument.Broken broken -> new Source.Bad(findings(broken));
         };
+    }
+
+    static List<Finding> findings(TomlDocument.Broken broken) {
+        return broken.errors().stream()
+                .map(e -> new Finding(FindingCode.E_SYNTAX, "", e.line(), e.column(), e.message(), null))
+                .sorted(Finding.IN_ORDER)
+                .toList();
     }
 
     private static Findings validate(Table root) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * process, get no defaults, because their inherited values are resolved after the merge.
  */
 final class Normalizer {
-    private static final List<String> INHERITED = List.of("workdir", "user", "prestart_timeout_seconds");
+    static final List<String> INHERITED = List.of("workdir", "user", "prestart_timeout_seconds");
 
     /**
      * Marks a process whose manifest names TERM, which then wins over the image's STOPSIGNAL. TERM is also the stored default, and
@@ -73,6 +73,17 @@ final class Normalizer {
         routes(document, document);
         environments(document);
         return document;
+    }
+
+    /** Converts a valid document of any schema, and fills in its defaults. */
+    static JsonNode withDefaults(Table valid, TableShape shape) {
+        JsonNode document = convert(valid, shape);
+        fill(document, shape);
+        return document;
+    }
+
+    static int defaultMaxReplicas(JsonNode process) {
+        return process.path("mounts").isEmpty() ? 100 : 1;
     }
 
     private static JsonNode convert(TomlNode node, Shape shape) {
@@ -162,7 +173,7 @@ final class Normalizer {
                 Comparator.comparing(mount -> mount.path("path").asText()));
         ObjectNode scaling = process.withObject("/scaling");
         if (!scaling.has("max")) {
-            scaling.put("max", process.path("mounts").isEmpty() ? 100 : 1);
+            scaling.put("max", defaultMaxReplicas(process));
         }
         ObjectNode restart = process.withObject("/restart");
         if (restart.path("policy").asText().equals("on-failure") && !restart.has("max_retries")) {

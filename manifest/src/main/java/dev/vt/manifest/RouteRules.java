@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 final class RouteRules {
     private static final Pattern DOT_SEGMENT = Pattern.compile("/\\.\\.?(?:/|$)");
 
-    private static final List<String> HTTP_KEYS =
+    static final List<String> HTTP_KEYS =
             List.of("path_prefix", "strip_prefix", "sticky", "compress", "http2", "max_body", "allow", "redirect_from");
 
     private final Fields root;
@@ -135,7 +135,7 @@ final class RouteRules {
         }
     }
 
-    private static long listenPort(Fields route) {
+    static long listenPort(Fields route) {
         return route.whole("listen_port").map(Whole::value).orElse(443L);
     }
 

@@ -45,7 +45,7 @@ final class RuleCheck {
     static void check(Table root, Findings findings) {
         RuleCheck rules = new RuleCheck(root, findings);
         rules.image();
-        rules.variables(rules.root.sub("env"));
+        rules.variables(rules.root.sub("env"), "vars");
         rules.rollout(rules.root.sub("deploy"), rules.root.sub("deploy"));
         rules.volumes();
         rules.processes.forEach((name, process) -> rules.process(new Fields(process)));
@@ -55,6 +55,7 @@ final class RuleCheck {
     }
 
     private void image() {
+        variables(root.sub("image").sub("build"), "args");
         root.sub("image").text("ref").ifPresent(ref -> {
             if (ManifestSchema.IMAGE_REF.matcher(ref.value()).matches()
                     && !ref.value().contains("@")) {
@@ -66,8 +67,8 @@ final class RuleCheck {
         });
     }
 
-    private void variables(Fields owner) {
-        owner.textTable("vars").forEach((name, value) -> {
+    private void variables(Fields owner, String key) {
+        owner.textTable(key).forEach((name, value) -> {
             Optional<String> secret = SecretPatterns.find(value.value());
             if (secret.isPresent()) {
                 findings.add(
@@ -85,7 +86,7 @@ final class RuleCheck {
     }
 
     private void process(Fields process) {
-        variables(process);
+        variables(process, "vars");
         Fields restart = process.sub("restart");
         if (!restart.text("policy").map(Text::value).orElse("always").equals("on-failure")) {
             restart.any("max_retries")

@@ -7,6 +7,8 @@ import java.util.List;
 
 /** Builds and inspects the exec protocol frames that a node handles. */
 final class ExecFrames {
+    static final byte STDOUT = 0x02;
+    static final byte STDERR = 0x03;
     static final byte EXIT = 0x11;
     private static final byte STDIN = 0x01;
     private static final byte CONTROL = 0x10;
@@ -17,6 +19,17 @@ final class ExecFrames {
 
     static byte[] exit(String reason) {
         return of(EXIT, Json.object().put("exit_code", NOT_RUN).put("reason", reason));
+    }
+
+    static byte[] exited(int code) {
+        return of(EXIT, Json.object().put("exit_code", code).put("reason", "exited"));
+    }
+
+    static byte[] output(byte type, byte[] bytes, int offset, int length) {
+        byte[] frame = new byte[length + 1];
+        frame[0] = type;
+        System.arraycopy(bytes, offset, frame, 1, length);
+        return frame;
     }
 
     /** Adds the session's byte counts to an exit frame. A frame that is not JSON is returned unchanged. */

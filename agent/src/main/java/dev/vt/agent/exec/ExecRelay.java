@@ -1,6 +1,7 @@
 package dev.vt.agent.exec;
 
 import dev.vt.agent.actor.Timeline;
+import dev.vt.agent.volume.SnapshotArchives;
 import dev.vt.api.proto.NodePlaneGrpc.NodePlaneBlockingV2Stub;
 import dev.vt.api.proto.OpenExec;
 import dev.vt.runtime.channel.GuestChannel;
@@ -18,11 +19,13 @@ public final class ExecRelay {
     private static final int MAX_SESSIONS = 256;
 
     private final Function<String, Optional<GuestChannel>> guests;
+    private final SnapshotArchives archives;
     private final Timeline timeline;
     private final Map<String, NodeSession> sessions = new ConcurrentHashMap<>();
 
     /** @param guests looks up the channel of a running instance or VM by id */
-    public ExecRelay(Function<String, Optional<GuestChannel>> guests, Timeline timeline) {
+    public ExecRelay(Function<String, Optional<GuestChannel>> guests, SnapshotArchives archives, Timeline timeline) {
+        this.archives = archives;
         this.guests = guests;
         this.timeline = timeline;
     }
@@ -45,9 +48,11 @@ public final class ExecRelay {
 
     private void run(OpenExec request, ServerCall call) throws IOException {
         String id = request.getExecId();
-        NodeSession session = request.getPortsCount() > 0
-                ? new ForwardSession(request, guests, call, timeline)
-                : new CommandSession(request, guests.apply(request.getInstanceId()), call, timeline);
+        NodeSession session = DownloadSession.handles(request)
+                ? new DownloadSession(request, archives, call)
+                : request.getPortsCount() > 0
+                        ? new ForwardSession(request, guests, call, timeline)
+                        : new CommandSession(request, guests.apply(request.getInstanceId()), call, timeline);
         if (sessions.size() >= MAX_SESSIONS || sessions.putIfAbsent(id, session) != null) {
             log.warn("exec refused exec={}", id);
             call.exit(ExecFrames.exit("killed"));

@@ -1,6 +1,6 @@
 package dev.vt.agent.exec;
 
-/** An exec or port-forward session on this node. Thread-safe. */
+/** An exec, port-forward or download session on this node. Thread-safe. */
 interface NodeSession {
     /** Runs until the session ends. */
     void run();

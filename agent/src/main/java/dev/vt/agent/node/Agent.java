@@ -46,6 +46,7 @@ import dev.vt.agent.vm.UnattachedDisks;
 import dev.vt.agent.vm.VmDisks;
 import dev.vt.agent.vm.Vms;
 import dev.vt.agent.vmbackup.DiskArchive;
+import dev.vt.agent.volume.SnapshotArchives;
 import dev.vt.agent.volume.VolumeServices;
 import dev.vt.agent.volume.VolumeStore;
 import dev.vt.agent.volume.Volumes;
@@ -66,6 +67,7 @@ import dev.vt.kernel.Ids;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.DriverFacts;
 import dev.vt.runtime.HostVolumes;
+import dev.vt.runtime.KernelBundle;
 import dev.vt.runtime.VmDrivers;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.GuestChannel;
@@ -265,7 +267,11 @@ public final class Agent implements AutoCloseable {
                 bundles::desire,
                 conditions,
                 timeline);
-        this.execs = new ExecRelay(this::execChannel, timeline);
+        this.execs = new ExecRelay(
+                this::execChannel,
+                new SnapshotArchives(
+                        pools.byName(), tools, () -> KernelBundle.file(options.kernelBundle(), "vt-container")),
+                timeline);
         this.logQueries = new LogQueries(new LogReader(logs));
         this.observations = new ObservedState(
                 options.dataDir(),

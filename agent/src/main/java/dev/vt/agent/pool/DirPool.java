@@ -333,6 +333,25 @@ public final class DirPool implements Pool {
     }
 
     @Override
+    public StagedDevice copySnapshot(Path snapshot, String copyId, BooleanSupplier cancelled) {
+        StagedDevice staged = null;
+        try {
+            staged = newStaged(
+                    devicePath(copyId).getFileName().toString(), snapshot, pausesWriters() ? Files.size(snapshot) : 0);
+            shareOrCopy(snapshot, staged.path(), cancelled);
+            StagedDevice copy = staged;
+            staged = null;
+            return copy;
+        } catch (IOException e) {
+            throw failed("copy " + snapshot.getFileName(), e);
+        } finally {
+            if (staged != null) {
+                staged.close();
+            }
+        }
+    }
+
+    @Override
     public long fill(String volumeId, Path source, BooleanSupplier cancelled) {
         Path target = devicePath(volumeId);
         try {

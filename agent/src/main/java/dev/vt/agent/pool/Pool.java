@@ -101,6 +101,15 @@ public interface Pool {
     List<String> snapshots(String volumeId);
 
     /**
+     * Returns a temporary, writable copy of a snapshot, which must be closed and never committed. The call may overlap
+     * with others for the volume.
+     *
+     * @param copyId distinguishes concurrent copies
+     * @throws PoolException {@code POOL_LOW_SPACE}, {@code CANCELLED}
+     */
+    StagedDevice copySnapshot(Path snapshot, String copyId, BooleanSupplier cancelled);
+
+    /**
      * Takes a snapshot of a device.
      *
      * @param cancelled polled during the copy

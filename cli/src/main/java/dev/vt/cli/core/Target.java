@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,18 @@ public final class Target {
     /** Takes the app and project from the file of a {@code --manifest} flag. Call it before either is resolved. */
     public void useManifest(String file) {
         manifestFlag = file;
+    }
+
+    /** Changes the target to an environment of the org, for a command that acts on several. */
+    public void select(String envId) {
+        resolved.keySet().removeAll(List.of("project", "app"));
+        resolved.put("env", session.api().get(orgPath() + "/envs/" + envId, "reading the environment"));
+        parent("app");
+        parent("project");
+        for (String field : List.of("project", "app", "env")) {
+            given.put(
+                    field, new Found(Objects.requireNonNull(resolved.get(field)).str("name"), "--" + field, true));
+        }
     }
 
     /** Returns the flags that another command needs to act on the parts of this target that were resolved. */

@@ -31,15 +31,19 @@ public final class DeployCli implements ResourceProvider {
     public void register(CommandRegistry commands) {
         commands.in(HelpGroup.DEPLOY)
                 .add("deploy", DeployCommand::new)
-                .alias("apply")
                 .example("Deploy vt.toml and wait for the rollout", "vt deploy --env prod --wait")
                 .example("Deploy a different image", "vt deploy --env staging --image registry.example.com/shop:2")
                 .example("Deploy an existing release without prompts", "vt deploy --env prod --release v12 --yes");
         commands.in(HelpGroup.DEPLOY)
+                .add("apply", ApplyCommand::new)
+                .example("Create or update the apps of a project", "vt apply vt-project.toml --wait")
+                .example("Also delete what the file does not declare", "vt apply vt-project.toml --prune");
+        commands.in(HelpGroup.DEPLOY)
                 .add("plan", PlanCommand::new)
                 .alias("diff")
                 .example("Preview a deploy, including variable values", "vt plan --env prod --show-values")
-                .example("Detect drift in a script", "vt plan --env prod --exit-code");
+                .example("Detect drift in a script", "vt plan --env prod --exit-code")
+                .example("Detect drift in a whole project", "vt plan vt-project.toml --prune --exit-code");
         commands.in(HelpGroup.DEPLOY)
                 .add("rollback", RollbackCommand::new)
                 .example("Return to the previous release", "vt rollback --env prod --wait")

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "deploy", description = "Create a release from vt.toml and roll it out to an environment")
 @SuppressWarnings("NullAway.Init")
-final class DeployCommand extends VtCommand {
+class DeployCommand extends VtCommand {
     @Mixin
     private ReleaseSource source;
 
@@ -42,7 +42,7 @@ final class DeployCommand extends VtCommand {
     private List<String> processes = List.of();
 
     @Option(names = "--dry-run", description = "Show the plan without creating anything")
-    private boolean dryRun;
+    boolean dryRun;
 
     @Option(names = "--plan-hash", paramLabel = "HASH", description = "Fail unless the plan still has this hash")
     private @Nullable String planHash;
@@ -54,7 +54,7 @@ final class DeployCommand extends VtCommand {
     private boolean showValues;
 
     @Mixin
-    private WaitOptions wait;
+    WaitOptions wait;
 
     DeployCommand() {}
 
@@ -72,7 +72,7 @@ final class DeployCommand extends VtCommand {
         private WaitOptions wait;
 
         @Override
-        protected int run(Session session) throws IOException {
+        protected int run(Session session) throws IOException, InterruptedException {
             DeployCommand deploy = new DeployCommand();
             deploy.source = ReleaseSource.ofRelease(release);
             deploy.allowDestructive = allowDestructive;
@@ -82,7 +82,7 @@ final class DeployCommand extends VtCommand {
     }
 
     @Override
-    protected int run(Session session) throws IOException {
+    protected int run(Session session) throws IOException, InterruptedException {
         source.buildWith(build);
         source.check(session);
         Doc env = session.target().env();

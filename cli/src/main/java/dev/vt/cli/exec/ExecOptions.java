@@ -4,6 +4,7 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,6 +74,11 @@ public final class ExecOptions {
                     session.api().raw("POST", path, body, session.idempotencyKey(), "starting a command in " + target);
             return new ExecConnection(session, grant, screen, grace).run();
         }
+    }
+
+    /** Runs a granted session without input, saves its output, and returns its exit code. */
+    public static int save(Session session, Doc grant, OutputStream file) throws InterruptedException {
+        return new ExecConnection(session, grant, ExecTerminal.writingTo(session, file), Duration.ZERO).run();
     }
 
     /**

@@ -24,11 +24,19 @@ final class ExecTerminal implements AutoCloseable {
     private final @Nullable Terminal terminal;
     private final @Nullable Attributes saved;
     private @Nullable VirtualTerminal virtual;
+    private @Nullable OutputStream file;
 
     private ExecTerminal(Session session, @Nullable Terminal terminal, @Nullable Attributes saved) {
         this.session = session;
         this.terminal = terminal;
         this.saved = saved;
+    }
+
+    /** For a session without input, whose output is saved. */
+    static ExecTerminal writingTo(Session session, OutputStream file) {
+        ExecTerminal opened = new ExecTerminal(session, null, null);
+        opened.file = file;
+        return opened;
     }
 
     static ExecTerminal open(Session session, boolean tty) throws IOException {
@@ -108,11 +116,11 @@ final class ExecTerminal implements AutoCloseable {
 
     /** Returns stdin instead of the terminal's own stream, whose close() can block on a pending read forever. */
     InputStream input() {
-        return session.shell().in();
+        return file == null ? session.shell().in() : InputStream.nullInputStream();
     }
 
     OutputStream output() {
-        return session.out();
+        return file == null ? session.out() : file;
     }
 
     boolean raw() {

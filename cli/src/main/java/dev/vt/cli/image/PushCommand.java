@@ -143,7 +143,7 @@ final class PushCommand extends VtCommand {
     }
 
     /** Tools record {@code shop:1} as it is, or below {@code docker.io/library} or {@code localhost}. */
-    private static boolean matches(String name, String wanted) {
+    static boolean matches(String name, String wanted) {
         return ("/" + name).endsWith("/" + wanted) || ("/" + name).endsWith("/" + wanted + ":latest");
     }
 

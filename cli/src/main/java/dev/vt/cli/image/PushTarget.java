@@ -7,8 +7,10 @@ import dev.vt.cli.json.Doc;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageReference;
 import dev.vt.images.OciDigest;
+import dev.vt.images.Platform;
 import dev.vt.images.RegistryCredentials;
 import dev.vt.images.RegistryHost;
+import dev.vt.images.client.ImagePuller;
 import dev.vt.images.client.ImagePusher;
 import dev.vt.images.client.RegistryClient;
 import dev.vt.images.client.RegistryOptions;
@@ -24,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A registry to push to, with the trust and credentials for it. */
+/** A registry to push to or pull from, with the trust and credentials for it. */
 final class PushTarget {
     private static final String BUILT_IN_REALM = "vt";
     private static final RegistryOptions OPTIONS = RegistryOptions.withPlainHttp(Set.of());
@@ -138,6 +140,22 @@ final class PushTarget {
             return new ImagePusher(client, new PushProgress(session)).push(image, reference, credentials, route);
         } catch (ImageException e) {
             throw failure(e, fix(e, reference), "pushing " + reference);
+        }
+    }
+
+    boolean isBuiltIn() {
+        return external.isEmpty();
+    }
+
+    /** @throws ImageException if the registry does not deliver the image */
+    void pull(ImageReference reference, ImagePuller into, String name) throws IOException, InterruptedException {
+        try (RegistryClient client =
+                isBuiltIn() ? new RegistryClient(OPTIONS) : new RegistryClient(OPTIONS, Retries.brief(wait -> {}))) {
+            into.pull(
+                    client,
+                    client.repository(reference, external.orElseGet(this::token), route),
+                    Platform.LINUX_AMD64,
+                    name);
         }
     }
 

@@ -64,7 +64,7 @@ public record ManifestFile(Path path, String text, Manifest manifest, List<Findi
                 + (finding.nearest() == null ? "" : " (did you mean '" + finding.nearest() + "'?)");
     }
 
-    static CliException invalid(Path path, List<Finding> errors) {
+    public static CliException invalid(Path path, List<Finding> errors) {
         List<Object> list = new ArrayList<>();
         for (Finding finding : errors) {
             Map<String, Object> error = new LinkedHashMap<>();

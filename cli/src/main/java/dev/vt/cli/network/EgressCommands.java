@@ -4,26 +4,16 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt envs egress}: shows and sets an environment's outbound traffic policy. */
 final class EgressCommands {
-    private static final Pattern EMBEDDED_IPV4 =
-            Pattern.compile("(64:ff9b::[0-9a-f]*(?::[0-9a-f]+)?)/(9[6-9]|1[0-9]{2})");
-    private static final Pattern DESTINATION = Pattern.compile("(?:\\[(.+)]|([0-9./]+)):([0-9]{1,5})");
-
     private EgressCommands() {}
 
     @Command(name = "show", description = "Show which external addresses the environment's instances may reach")
@@ -57,25 +47,12 @@ final class EgressCommands {
         private static void print(Session session, Doc egress) {
             session.out().println(egress.str("mode") + (isIpv6Only(egress) ? ", IPv6 only" : ""));
             egress.list("rules")
-                    .forEach(rule ->
-                            session.out().println("  " + readable(rule.str("cidr")) + " port " + rule.str("port")));
+                    .forEach(rule -> session.out()
+                            .println("  " + rule.as(EgressRule.class).readableCidr() + " port " + rule.str("port")));
         }
 
         private static boolean isIpv6Only(Doc egress) {
             return egress.str("ipv4").equals("off") && !egress.str("mode").equals("none");
-        }
-
-        /** The API writes an IPv4 prefix inside {@code 64:ff9b::/96}. */
-        private static String readable(String cidr) {
-            Matcher ipv4 = EMBEDDED_IPV4.matcher(cidr);
-            if (!ipv4.matches()) {
-                return cidr;
-            }
-            byte[] bytes = InetAddress.ofLiteral(ipv4.group(1)).getAddress();
-            return IntStream.range(12, 16)
-                            .mapToObj(i -> Integer.toString(bytes[i] & 0xff))
-                            .collect(Collectors.joining("."))
-                    + "/" + (Integer.parseInt(ipv4.group(2)) - 96);
         }
     }
 
@@ -102,12 +79,10 @@ final class EgressCommands {
         protected int run(Session session) {
             List<Map<String, Object>> rules = new ArrayList<>();
             for (String each : allowed) {
-                Matcher parts = DESTINATION.matcher(each);
-                if (!parts.matches()) {
-                    throw usage("expected PREFIX:PORT, with an IPv6 prefix in brackets, got '" + each + "'");
-                }
-                String cidr = Objects.requireNonNullElse(parts.group(1), parts.group(2));
-                rules.add(Map.of("cidr", cidr, "port", Integer.valueOf(parts.group(3))));
+                rules.add(EgressRule.parse(each)
+                        .orElseThrow(() ->
+                                usage("expected PREFIX:PORT, with an IPv6 prefix in brackets, got '" + each + "'"))
+                        .body());
             }
             if (ipv4 && noIpv4) {
                 throw usage("--ipv4 and --no-ipv4 exclude each other");

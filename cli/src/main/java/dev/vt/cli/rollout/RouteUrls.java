@@ -10,10 +10,14 @@ import java.util.List;
 public final class RouteUrls {
     private RouteUrls() {}
 
-    /** Empty if the endpoints cannot be read: a token may be allowed to deploy and not to read routes. */
     static List<Receipt.Url> read(Session session) {
+        return read(session, session.target().envPath());
+    }
+
+    /** Empty if the endpoints cannot be read: a token may be allowed to deploy and not to read routes. */
+    public static List<Receipt.Url> read(Session session, String envPath) {
         try {
-            return of(session.api().list(session.target().envPath() + "/endpoints", "reading endpoints"));
+            return of(session.api().list(envPath + "/endpoints", "reading endpoints"));
         } catch (CliException unreadable) {
             return List.of();
         }

@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Reads a {@code .env} file or a file in the delivery format. Errors and warnings name lines and keys, never values. */
-final class SecretsFile {
+public final class SecretsFile {
     private static final int MAX_BYTES = 1 << 20;
 
     private SecretsFile() {}
 
     /** @param from a path, or {@code -} for standard input */
-    static Map<String, byte[]> read(Session session, String from) throws IOException {
+    public static Map<String, byte[]> read(Session session, String from) throws IOException {
         byte[] bytes = SecretInput.readBounded(session, from, MAX_BYTES);
         // A byte order mark must not turn the delivery format into a .env file, whose values are not decoded.
         String start = new String(bytes, StandardCharsets.UTF_8).replaceAll("[\\x00\uFEFF\uFFFD]", "");

@@ -123,6 +123,8 @@ public final class VolumeCli implements ResourceProvider {
         volumes.add("replace", VolumeCommands.Replace::new);
         volumes.add("move", VolumeMoveCommands.Move::new)
                 .example("Move a volume to another node", "vt volumes move data --to node-2");
+        volumes.add("download", VolumeDownload.Download::new)
+                .example("Copy the files of a volume", "vt volumes download shop-prod-data data.tar");
         volumes.add("adopt", VolumeMoveCommands.Adopt::new);
     }
 

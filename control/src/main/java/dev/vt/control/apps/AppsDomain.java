@@ -140,6 +140,7 @@ public final class AppsDomain {
                 new SecretFeature(
                         mutations,
                         context.system(),
+                        context.clock(),
                         state,
                         envs,
                         secrets,

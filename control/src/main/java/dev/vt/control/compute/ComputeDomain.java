@@ -60,6 +60,7 @@ import dev.vt.control.transport.machineapi.NodeLinks;
 import dev.vt.eventlog.Owner;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Wires the compute domain. */
@@ -102,7 +103,8 @@ public final class ComputeDomain {
             DiskSpace diskSpace,
             FenceHook fenceHook,
             VmBackupLookup vmBackups,
-            DeployLookup deploys) {
+            DeployLookup deploys,
+            Function<String, Optional<ExecTarget>> snapshots) {
         this.deploys = deploys;
         this.vmBackups = vmBackups;
         this.cluster = cluster;
@@ -155,6 +157,7 @@ public final class ComputeDomain {
                 cluster.keys,
                 instances,
                 this::execTarget,
+                snapshots,
                 links,
                 execRelays,
                 (org, env) ->

@@ -136,7 +136,8 @@ final class Domains {
                 pools,
                 new FenceHook(options.fenceHook()),
                 StorageDomain.vmBackupLookup(),
-                DeployDomain.deployLookup());
+                DeployDomain.deployLookup(),
+                StorageDomain.snapshotLookup(cluster.context.state()));
         this.storage = new StorageDomain(cluster, fleet, apps, compute, pools);
         cluster.store.guard(storage.recoveryHold::check);
         this.network = new NetworkDomain(cluster, fleet, apps, compute);

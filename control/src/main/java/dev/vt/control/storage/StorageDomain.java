@@ -3,6 +3,7 @@ package dev.vt.control.storage;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.compute.exec.ExecTarget;
 import dev.vt.control.compute.instance.RestoredInstances;
 import dev.vt.control.compute.instance.VolumeLookup;
 import dev.vt.control.compute.vm.RestoredVms;
@@ -44,12 +45,15 @@ import dev.vt.control.storage.volume.VolumesOfNode;
 import dev.vt.control.storage.volumebackup.BackupGauges;
 import dev.vt.control.storage.volumebackup.JobGauges;
 import dev.vt.control.storage.volumebackup.JobReports;
+import dev.vt.control.storage.volumebackup.SnapshotDownloads;
 import dev.vt.control.storage.volumebackup.VolumeBackupAdapter;
 import dev.vt.control.storage.volumebackup.VolumeJobFeature;
 import dev.vt.control.storage.volumebackup.VolumeJobs;
 import dev.vt.control.transport.TransportDomain;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Wires the storage domain. */
 public final class StorageDomain {
@@ -121,6 +125,10 @@ public final class StorageDomain {
     /** Static because the compute domain, which needs it, is built before this one. */
     public static VolumeLookup volumeLookup() {
         return new PlacementVolumes();
+    }
+
+    public static Function<String, Optional<ExecTarget>> snapshotLookup(StateReader state) {
+        return new SnapshotDownloads(state)::find;
     }
 
     public static VmBackupLookup vmBackupLookup() {

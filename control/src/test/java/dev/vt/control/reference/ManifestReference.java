@@ -1,6 +1,7 @@
 package dev.vt.control.reference;
 
 import dev.vt.manifest.schema.ManifestSchema;
+import dev.vt.manifest.schema.ProjectSchema;
 import dev.vt.manifest.schema.Shape;
 import dev.vt.manifest.schema.Shape.KnownKey;
 import dev.vt.manifest.schema.Shape.ListShape;
@@ -31,6 +32,15 @@ final class ManifestReference {
         page.section("Overrides", "A table `[environments.NAME]` overrides these keys for one environment.", "Key");
         leaves("", ManifestSchema.ROOT.key(OVERRIDES).orElseThrow().shape())
                 .forEach(key -> page.row(Page.code(OVERRIDES + key)));
+        return page.markdown();
+    }
+
+    static String projectFile() {
+        Page page = new Page("vt-project.toml", "ProjectSchema", """
+                The project file declares the apps and environments of a project for [`vt apply`](../guides/apply-and-export.md).
+                Unknown keys are errors. Paths are relative to the file.
+                """);
+        table(page, "Top level", "", "", ProjectSchema.ROOT);
         return page.markdown();
     }
 

@@ -16,6 +16,11 @@ class ReferencePagesTest {
     }
 
     @Test
+    void theProjectFileReferenceIsCurrent() throws IOException {
+        check("vt-project-toml.md", ManifestReference.projectFile());
+    }
+
+    @Test
     void theHttpReferenceIsCurrent() throws IOException {
         check("http-api.md", HttpReference.markdown());
     }

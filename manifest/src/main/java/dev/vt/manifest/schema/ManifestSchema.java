@@ -49,7 +49,7 @@ public final class ManifestSchema {
             192,
             "!" + LABEL_KEY + "|" + LABEL_KEY + "(?:!?=[A-Za-z0-9](?:[A-Za-z0-9._-]{0,61}[A-Za-z0-9])?)?",
             "key=value, key!=value, key or !key");
-    private static final Shape IMAGE_REFERENCE =
+    static final Shape IMAGE_REFERENCE =
             new TextShape(1, 512, IMAGE_REF, "E_IMAGE_REF", "an OCI reference with a tag or a sha256 digest");
     private static final Shape SECRET_SELECTION =
             formed(1, 257, VARIABLE.pattern() + "(?:=" + VARIABLE.pattern() + ")?", "NAME or NAME=SECRET");
@@ -81,7 +81,21 @@ public final class ManifestSchema {
                                             choice("if_not_present", "always"),
                                             "When a node contacts the registry: only if the image is not cached, or before every boot."
                                                     + " The release's digest is pulled in both cases.")
-                                    .or("if_not_present")),
+                                    .or("if_not_present"),
+                            key(
+                                    "build",
+                                    table(
+                                            key(
+                                                    "context",
+                                                    text(1, 1024),
+                                                    "Directory to build, relative to the manifest. Defaults to that of the manifest."),
+                                            key(
+                                                    "dockerfile",
+                                                    text(1, 1024),
+                                                    "File to build, relative to the context. Defaults to Dockerfile or Containerfile."),
+                                            key("target", text(1, 128), "Stage of the Dockerfile to build."),
+                                            key("args", VARS, "Build arguments. Must not contain secrets.")),
+                                    "How vt deploy builds the image on your machine if no image is named.")),
                     "The image to run.")
             .or(Map.of());
 
@@ -442,7 +456,7 @@ public final class ManifestSchema {
                                     STOP,
                                     PLACEMENT.outsideGroupHash(),
                                     PROCESS_DEPLOY.outsideGroupHash(),
-                                    unsupported("build", "build the image separately and set image.ref")),
+                                    unsupported("build", "use [image.build], or set image.ref")),
                             1,
                             16),
                     "One table per process type.")
@@ -638,7 +652,7 @@ public final class ManifestSchema {
                         .toList();
     }
 
-    private static KnownKey key(String name, Shape shape, String meaning) {
+    static KnownKey key(String name, Shape shape, String meaning) {
         return new KnownKey(name, shape, null, null, null, meaning, true);
     }
 
@@ -646,7 +660,7 @@ public final class ManifestSchema {
         return new KnownKey(name, text(0, 0), null, null, instead, "Not supported in this version.", true);
     }
 
-    private static TableShape table(KnownKey... keys) {
+    static TableShape table(KnownKey... keys) {
         return new TableShape(List.of(keys), List.of());
     }
 
@@ -655,15 +669,15 @@ public final class ManifestSchema {
                 Stream.concat(table.keys().stream(), Stream.of(more)).toList(), List.of());
     }
 
-    private static Shape text(int minLength, int maxLength) {
+    static Shape text(int minLength, int maxLength) {
         return new TextShape(minLength, maxLength, null, "E_PATTERN", "a string");
     }
 
-    private static Shape formed(int minLength, int maxLength, String form, String expectation) {
+    static Shape formed(int minLength, int maxLength, String form, String expectation) {
         return new TextShape(minLength, maxLength, Pattern.compile(form, Pattern.DOTALL), "E_PATTERN", expectation);
     }
 
-    private static Shape choice(String... values) {
+    static Shape choice(String... values) {
         return new ChoiceShape(List.of(values), Map.of());
     }
 }

@@ -13,6 +13,7 @@ import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -30,6 +31,7 @@ public final class SecretFeature implements Feature {
     public SecretFeature(
             Mutations mutations,
             SystemMutations system,
+            Clock clock,
             StateReader state,
             Envs envs,
             Secrets secrets,
@@ -41,8 +43,8 @@ public final class SecretFeature implements Feature {
         this.secrets = secrets;
         SecretVault vault = new SecretVault(state, wrapper);
         OrgFingerprints fingerprints = new OrgFingerprints(state, wrapper, random);
-        this.handlers =
-                new SecretHandlers(mutations, state, envs, secrets, vault, fingerprints, random, desired, outcomes);
+        this.handlers = new SecretHandlers(
+                mutations, system, clock, state, envs, secrets, vault, fingerprints, random, desired, outcomes);
         this.shredder = new SecretShredder(state, system, secrets, vault, used);
     }
 

@@ -15,13 +15,20 @@ import dev.vt.control.framework.http.Handler;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.http.RequestReader;
+import dev.vt.control.framework.http.TokenBinding;
+import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.iam.audit.Audit;
+import dev.vt.control.iam.auth.Permissions;
+import dev.vt.control.iam.token.Tokens;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
@@ -32,6 +39,7 @@ import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBytes;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -51,8 +59,25 @@ final class SecretHandlers {
     /** The request body of a rollback. */
     record Rollback(@Nullable Integer number) {}
 
-    /** The empty request body of {@code confirm-none}. */
-    record ConfirmNone() {}
+    /** The request body of a copy. */
+    record Copy(
+            @Schema.Id("env") String fromEnvId,
+
+            @Schema.Size(min = 1, max = SecretBundle.MAX_KEYS)
+            List<String> keys) {}
+
+    /** The response of an export. */
+    record Exported(Map<String, Value> values) {
+        record Value(String base64) {
+            @Override
+            public String toString() {
+                return "Value[redacted]";
+            }
+        }
+    }
+
+    /** The empty request body of {@code confirm-none} and {@code export}. */
+    record Empty() {}
 
     private static final Logger log = LoggerFactory.getLogger(SecretHandlers.class);
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/secrets";
@@ -63,6 +88,8 @@ final class SecretHandlers {
     private static final int MAX_GENERATED = 1024;
 
     private final Mutations mutations;
+    private final SystemMutations system;
+    private final Clock clock;
     private final StateReader state;
     private final Envs envs;
     private final Secrets secrets;
@@ -74,6 +101,8 @@ final class SecretHandlers {
 
     SecretHandlers(
             Mutations mutations,
+            SystemMutations system,
+            Clock clock,
             StateReader state,
             Envs envs,
             Secrets secrets,
@@ -83,6 +112,8 @@ final class SecretHandlers {
             DesiredReleases desired,
             Consumer<String> outcomes) {
         this.mutations = mutations;
+        this.system = system;
+        this.clock = clock;
         this.state = state;
         this.envs = envs;
         this.secrets = secrets;
@@ -111,6 +142,13 @@ final class SecretHandlers {
                         .withoutKey()
                         .withMaxBody(MAX_BODY),
                 Endpoint.post("secrets.rotate", PATH + "/rotate", write, counted(this::rotate))
+                        .audited(),
+                Endpoint.post("secrets.copy", PATH + "/copy", write, counted(this::copy))
+                        .audited(),
+                Endpoint.post("secrets.export", PATH + "/export", write, guarded(this::export))
+                        .withoutKey()
+                        .ownersOnly()
+                        .withStepUp()
                         .audited(),
                 Endpoint.post("secrets.rollback", PATH + "/rollback", write, counted(this::rollback))
                         .audited(),
@@ -186,6 +224,54 @@ final class SecretHandlers {
             return write(
                     call, unset ? "unset" : "set", body.ifVersion(), old -> SecretEdit.patched(old, body.values()));
         }
+    }
+
+    /** A copy discloses the values to another environment, so it needs the permission to deploy to their source. */
+    private Reply copy(Call call) {
+        Copy body = RequestReader.read(call.bodyObject(), Copy.class);
+        Env source = reachable(call, body.fromEnvId());
+        Permissions.requireScope(call, "deploys:write");
+        Protection.requireAdmin(call, source, "copying its secrets");
+        try (SecretBundle all = content(source)) {
+            Map<String, SecretBytes> values = new TreeMap<>(all.values());
+            values.keySet().retainAll(body.keys());
+            if (!values.keySet().containsAll(body.keys())) {
+                throw new ProblemException(Problem.of(
+                                ErrorCode.INVALID_STATE, "environment " + source.name() + " lacks one of these secrets")
+                        .withHint("vt secrets status --env " + source.id()));
+            }
+            return write(call, "set", null, old -> SecretEdit.patched(old, values));
+        }
+    }
+
+    /** Returns an environment that the request names outside its path, which the gate has not checked. */
+    private Env reachable(Call call, String envId) {
+        Env env = envs.require(call.org(), envId);
+        TokenBinding binding = call.caller().binding();
+        if (binding != null && binding.place(env.owner()) != TokenBinding.Place.INSIDE) {
+            throw Refusals.notFound();
+        }
+        return env;
+    }
+
+    /** Returns the values, for an owner who takes an app out of vt. The audit record is stored first. */
+    private Reply export(Call call) {
+        Env env = env(call);
+        if (call.bodyBytes().length > 0) {
+            call.body(Empty.class);
+        }
+        Tokens.requireRecentSignIn(state, call.caller(), clock.instant());
+        if (system.run(call.caller().actor(), draft -> Audit.allowed(draft, call, "secrets.export", env.id()))
+                instanceof SystemMutations.Outcome.Refused(Problem problem)) {
+            throw new ProblemException(problem);
+        }
+        Map<String, Exported.Value> values = new TreeMap<>();
+        try (SecretBundle bundle = content(env)) {
+            bundle.values()
+                    .forEach((name, value) -> values.put(
+                            name, new Exported.Value(Base64.getEncoder().encodeToString(value.reveal()))));
+        }
+        return Reply.ok(RecordJson.write(new Exported(values)));
     }
 
     private Reply rotate(Call call) {
@@ -265,7 +351,7 @@ final class SecretHandlers {
 
     private Reply confirmNone(Call call) {
         if (call.bodyBytes().length > 0) {
-            call.body(ConfirmNone.class);
+            call.body(Empty.class);
         }
         return mutations.run(
                 call,

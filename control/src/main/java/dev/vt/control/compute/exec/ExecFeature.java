@@ -37,6 +37,7 @@ public final class ExecFeature implements Feature {
 
     /**
      * @param vms looks up a VM by id
+     * @param snapshots looks up a volume snapshot by id
      * @param envProtected tests (org id, env id)
      * @param secrets the values to redact from stored commands
      * @param self this server's id
@@ -48,6 +49,7 @@ public final class ExecFeature implements Feature {
             KeyWrapper keys,
             InstanceDirectory instances,
             Function<String, Optional<ExecTarget>> vms,
+            Function<String, Optional<ExecTarget>> snapshots,
             NodeLinks links,
             ExecRelays relays,
             BiPredicate<String, String> envProtected,
@@ -67,6 +69,7 @@ public final class ExecFeature implements Feature {
                 sessions,
                 instances,
                 vms,
+                snapshots,
                 links,
                 relays,
                 envProtected,

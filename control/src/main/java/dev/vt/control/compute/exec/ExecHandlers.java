@@ -61,6 +61,9 @@ final class ExecHandlers {
         }
     }
 
+    /** The body of a request to download a snapshot. */
+    record Download(@Nullable String reason) {}
+
     /** The body of a resume request, which has no fields. */
     record Resume() {}
 
@@ -77,6 +80,7 @@ final class ExecHandlers {
     private static final Set<String> MAY_RUN = Set.of("booting", "ready");
 
     private static final String FORWARD = "/v1/orgs/{org_id}/instances/{instance_id}/port-forwards";
+    private static final String DOWNLOAD = "/v1/orgs/{org_id}/snapshots/{snapshot_id}/download";
     private static final String INSTANCE = "/v1/orgs/{org_id}/instances/{instance_id}/exec";
     private static final String VM = "/v1/vms/{vm_id}/console";
     private static final String SESSIONS = "/v1/orgs/{org_id}/exec-sessions";
@@ -96,6 +100,7 @@ final class ExecHandlers {
     private final ExecSessions sessions;
     private final InstanceDirectory instances;
     private final Function<String, Optional<ExecTarget>> vms;
+    private final Function<String, Optional<ExecTarget>> snapshots;
     private final NodeLinks links;
     private final ExecRelays relays;
     private final BiPredicate<String, String> envProtected;
@@ -110,6 +115,7 @@ final class ExecHandlers {
             ExecSessions sessions,
             InstanceDirectory instances,
             Function<String, Optional<ExecTarget>> vms,
+            Function<String, Optional<ExecTarget>> snapshots,
             NodeLinks links,
             ExecRelays relays,
             BiPredicate<String, String> envProtected,
@@ -122,6 +128,7 @@ final class ExecHandlers {
         this.sessions = sessions;
         this.instances = instances;
         this.vms = vms;
+        this.snapshots = snapshots;
         this.links = links;
         this.relays = relays;
         this.envProtected = envProtected;
@@ -139,6 +146,8 @@ final class ExecHandlers {
                         .auditedAs("exec.grant"),
                 Endpoint.post("port_forwards.create", FORWARD, exec, this::forward)
                         .auditedAs("port_forward.grant"),
+                Endpoint.post("snapshots.download", DOWNLOAD, exec, this::download)
+                        .auditedAs("snapshot.download"),
                 Endpoint.post("vms.console", VM, Access.operator(ExecPermissions.VM_SCOPE), this::console)
                         .auditedAs("exec.grant"),
                 Endpoint.post("exec_sessions.resume", SESSION + "/resume", exec, this::resume)
@@ -171,6 +180,31 @@ final class ExecHandlers {
             throw tooMany();
         }
         return grant(call, vm, request(call, vm, body), body.reason(), "exec.grant");
+    }
+
+    /** Grants a session whose output is the snapshot's files. Who may run a command in the instance can read them too. */
+    private Reply download(Call call) {
+        Download body = call.body(Download.class);
+        new Checks().text("/reason", body.reason(), 500).done();
+        ExecTarget snapshot = snapshots
+                .apply(call.pathParameter("snapshot_id"))
+                .filter(found -> call.org().orgId().equals(found.owner().orgId()))
+                .orElseThrow(Refusals::notFound);
+        String envId = snapshot.owner().envId();
+        if (envId != null) {
+            refuseIfProtected(call, envId, body.reason(), "a download from");
+        }
+        if (!snapshot.isRunning()) {
+            throw new ProblemException(Problem.of(
+                    ErrorCode.INVALID_STATE,
+                    "snapshot " + snapshot.id() + " is " + snapshot.status() + ", not succeeded"));
+        }
+        refuseUnlessReachable(snapshot);
+        if (sessions.open("instance_id", snapshot.id(), false) >= limits.get().execPerInstance()) {
+            throw tooMany();
+        }
+        Grant session = new Grant(List.of("download"), false, null, null, false, null, null, MAX_SECONDS, 0);
+        return grant(call, snapshot, request(call, snapshot, session), body.reason(), "snapshot.download");
     }
 
     private Reply forward(Call call) {
@@ -339,16 +373,7 @@ final class ExecHandlers {
 
     private ExecTarget refuseUnless(
             Call call, InstanceDirectory.Entry instance, @Nullable String reason, boolean forward) {
-        boolean guarded = envProtected.test(instance.orgId(), instance.envId());
-        if (guarded && !Protection.mayChange(call.caller(), instance.orgId(), instance.envId())) {
-            throw new ProblemException(Problem.of(
-                    ErrorCode.PROTECTED_ENV, "a command in a protected environment needs an admin of the org"));
-        }
-        if (guarded && (reason == null || reason.isBlank())) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.PROTECTED_ENV, "a command in a protected environment needs a reason")
-                            .withHint("add --reason"));
-        }
+        refuseIfProtected(call, instance.envId(), reason, "a command in");
         ExecTarget target = new ExecTarget(
                 instance.instanceId(),
                 new Owner(instance.orgId(), instance.projectId(), instance.appId(), instance.envId()),
@@ -369,6 +394,19 @@ final class ExecHandlers {
                     .withHint("run several commands in one session, or raise limits.exec_grants_per_hour"));
         }
         return target;
+    }
+
+    private void refuseIfProtected(Call call, String envId, @Nullable String reason, String what) {
+        boolean guarded = envProtected.test(call.org().orgId(), envId);
+        if (guarded && !Protection.mayChange(call.caller(), call.org().orgId(), envId)) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.PROTECTED_ENV, what + " a protected environment needs an admin of the org"));
+        }
+        if (guarded && (reason == null || reason.isBlank())) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.PROTECTED_ENV, what + " a protected environment needs a reason")
+                            .withHint("add --reason"));
+        }
     }
 
     private void refuseUnlessReachable(ExecTarget target) {
@@ -439,7 +477,9 @@ final class ExecHandlers {
                 id -> Optional.empty());
         instances
                 .find(call.org().orgId(), found.instanceId())
-                .ifPresent(instance -> relays.revoke(found.row().id(), instance.nodeId()));
+                .map(InstanceDirectory.Entry::nodeId)
+                .or(() -> snapshots.apply(found.instanceId()).map(ExecTarget::nodeId))
+                .ifPresent(nodeId -> relays.revoke(found.row().id(), nodeId));
         return reply;
     }
 

@@ -43,13 +43,15 @@ final class ExecPermissions {
         Caller now = callers.holder(new Actor(holder.type(), holder.id()), holder.tokenId(), holder.scopes());
         String org = holder.orgId();
         String env = holder.envId();
-        if (org == null || env == null) {
+        if (org == null) {
             require(now.mayOperate(VM_SCOPE), ErrorCode.FORBIDDEN);
             return;
         }
-        require(now.belongsTo(org) && callers.reaches(now, env), ErrorCode.NOT_FOUND);
+        require(now.belongsTo(org) && callers.reaches(now, env == null ? org : env), ErrorCode.NOT_FOUND);
         require(now.mayInOrg(org, SCOPE), ErrorCode.INSUFFICIENT_SCOPE);
-        require(!envProtected.test(org, env) || Protection.mayChange(now, org, env), ErrorCode.PROTECTED_ENV);
+        require(
+                env == null || !envProtected.test(org, env) || Protection.mayChange(now, org, env),
+                ErrorCode.PROTECTED_ENV);
     }
 
     private static void require(boolean allowed, ErrorCode otherwise) {

@@ -36,7 +36,8 @@ record ExecRequest(
      *
      * @param tokenId the id of the credential used, never the credential itself
      * @param scopes the scopes of that credential
-     * @param orgId null for a VM, as is the environment
+     * @param orgId null for a VM
+     * @param envId null for a VM, and for a volume outside any environment
      */
     @JsonNaming(SnakeCaseStrategy.class)
     record Holder(

@@ -46,7 +46,7 @@ public final class Gatekeeper implements Gate {
             "auth.links.redeem");
 
     /** How long after a sign-in or step-up a session may call endpoints that require step-up authentication. */
-    private static final Duration PASSWORD_AGE = Duration.ofMinutes(10);
+    public static final Duration PASSWORD_AGE = Duration.ofMinutes(10);
 
     private final Authenticator authenticator;
     private final Owners owners;

@@ -1,12 +1,17 @@
 package dev.vt.control.iam.token;
 
+import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.auth.CredentialRetention;
 import dev.vt.control.iam.auth.Credentials;
+import dev.vt.control.iam.auth.Gatekeeper;
 import dev.vt.control.iam.auth.TokenSecrets;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -28,6 +33,29 @@ public final class Tokens {
         this.state = state;
         this.random = random;
         this.retention = retention;
+    }
+
+    /**
+     * Extends step-up authentication to bearer tokens, which the gate exempts. Only a sign-in of the CLI counts, because
+     * its approval needed step-up, while any token can create a personal token.
+     */
+    public static void requireRecentSignIn(StateReader state, Caller caller, Instant now) {
+        boolean recent = caller.session() != null
+                || state.read(handle -> handle.createQuery("SELECT * FROM tokens WHERE id = :id AND kind = 'cli'")
+                                .bind("id", caller.tokenId())
+                                .map((row, context) -> Token.of(row))
+                                .findOne())
+                        .filter(token -> token.row()
+                                .createdAt()
+                                .plus(Gatekeeper.PASSWORD_AGE)
+                                .isAfter(now))
+                        .isPresent();
+        if (!recent) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.STEP_UP_REQUIRED,
+                            "this needs a sign-in that was approved in the console within the last 10 minutes")
+                    .withHint("vt auth login"));
+        }
     }
 
     /** Finds one of the user's own tokens, even if it was revoked. */

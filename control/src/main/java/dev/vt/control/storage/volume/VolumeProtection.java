@@ -1,8 +1,10 @@
 package dev.vt.control.storage.volume;
 
+import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.StateReader;
 import java.util.List;
 
@@ -21,12 +23,15 @@ public final class VolumeProtection {
 
     /** As {@link Protection#requireAdmin}. */
     public void requireAdmin(Call call, String volumeId, String what) {
+        envs(call.org(), volumeId).forEach(env -> Protection.requireAdmin(call, env, what));
+    }
+
+    /** Returns the environment that owns the volume and the one that it is attached to. */
+    public List<Env> envs(OrgScope org, String volumeId) {
         List<String> envIds = state.read(handle ->
                 handle.createQuery("""
                         SELECT env_id FROM volumes WHERE id = :id AND env_id IS NOT NULL
                         UNION SELECT env_id FROM attachments WHERE volume_id = :id AND deleted_at IS NULL""").bind("id", volumeId).mapTo(String.class).list());
-        for (String envId : envIds) {
-            envs.find(call.org(), envId).ifPresent(env -> Protection.requireAdmin(call, env, what));
-        }
+        return envIds.stream().flatMap(id -> envs.find(org, id).stream()).toList();
     }
 }

@@ -10,7 +10,9 @@ import dev.vt.control.crypto.masterkey.MasterKeyCommand;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.server.launcher.ServerConfig;
 import dev.vt.control.server.launcher.ServerMain;
+import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
+import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Ids;
@@ -356,5 +358,35 @@ class SecretHandlersTest {
         server.restart();
 
         assertThat(delivered(version)).isEqualTo("# VT_SECRETS_V1\nA=1\n");
+    }
+
+    @Test
+    void aCopyTakesOnlyTheNamedSecrets() {
+        Shop other = shop.another("copier");
+        shop.client().put(secrets, values("SHARED", CANARY, "OWN", "x"));
+        ObjectNode body = Json.object().put("from_env_id", shop.envId());
+        body.putArray("keys").add("SHARED");
+
+        TestReply copied = other.client().post(other.env() + "/secrets/copy", body);
+
+        assertThat(copied.toString()).doesNotContain(CANARY);
+        assertThat(delivered(copied.json().at("/resource/version_id").asText()))
+                .contains("SHARED=" + CANARY)
+                .doesNotContain("OWN");
+        body.withArrayProperty("keys").add("MISSING");
+        assertThat(other.client().post(other.env() + "/secrets/copy", body).code())
+                .isEqualTo("invalid_state");
+    }
+
+    @Test
+    void aTokenCannotCopyFromOutsideItsBinding() {
+        Shop other = shop.another("bound");
+        shop.client().put(secrets, values("SHARED", CANARY));
+        TestClient bound = People.member(server, "copy@example.com", "admin")
+                .token(List.of("secrets:write", "deploys:write"), other.envId());
+        ObjectNode body = Json.object().put("from_env_id", shop.envId());
+        body.putArray("keys").add("SHARED");
+
+        assertThat(bound.post(other.env() + "/secrets/copy", body).code()).isEqualTo("not_found");
     }
 }

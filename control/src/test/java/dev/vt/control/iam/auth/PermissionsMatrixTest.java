@@ -69,7 +69,7 @@ class PermissionsMatrixTest {
             "sites:write");
     private static final Set<String> ADMINISTER = Set.of(
             "exec:write", "sites:login", "projects:write", "ipv4:write", "audit:read", "sites:admin", "orgs:admin");
-    private static final Set<String> OWNER_ONLY = Set.of("orgs.delete");
+    private static final Set<String> OWNER_ONLY = Set.of("orgs.delete", "secrets.export");
 
     /** The resource types that are created from their golden event, with the prefixes of their ids. */
     private static final Map<String, String> ID_PREFIXES = Map.ofEntries(

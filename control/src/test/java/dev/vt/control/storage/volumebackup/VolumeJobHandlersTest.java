@@ -122,6 +122,41 @@ class VolumeJobHandlersTest {
     }
 
     @Test
+    void aDownloadNeedsACompleteSnapshotAndFollowsTheRulesOfExec() {
+        String id = snapshot().id();
+        String download = shop.org() + "/snapshots/" + id + "/download";
+        assertThat(shop.client().post(download, Json.object()).code()).isEqualTo("invalid_state");
+        planned(id);
+        finish(id, "succeeded", "");
+
+        TestReply granted = shop.client().post(download, Json.object());
+        assertThat(granted.json().at("/resource/instance_id").asText()).isEqualTo(id);
+        assertThat(get("/audit").findValuesAsText("action")).contains("snapshot.download");
+        Shop stranger = shop.inAnotherOrg("stranger");
+        assertThat(stranger.client()
+                        .post(stranger.org() + "/snapshots/" + id + "/download", Json.object())
+                        .code())
+                .isEqualTo("not_found");
+
+        shop.confirmNone();
+        shop.deployed("web", Shop.MANIFEST);
+        TestReply attached = shop.client()
+                .post(
+                        shop.env() + "/attachments",
+                        Json.object()
+                                .put("volume_id", volume)
+                                .put("process_type", "web")
+                                .put("mount_path", "/data"));
+        assertThat(attached.status()).as(attached.toString()).isEqualTo(201);
+        shop.client().patch(shop.env(), Json.object().put("protected", true));
+        assertThat(shop.client().post(download, Json.object()).code()).isEqualTo("protected_env");
+        assertThat(shop.client()
+                        .post(download, Json.object().put("reason", "leaving"))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    @Test
     void aSnapshotIsAJobOfTheHomeNodeAndStays() {
         TestReply started = snapshot();
         assertThat(started.status()).as(started.toString()).isEqualTo(202);

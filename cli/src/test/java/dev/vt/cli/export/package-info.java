@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.cli.export;
+
+import org.jspecify.annotations.NullMarked;
