@@ -6,11 +6,14 @@ import dev.vt.cli.error.CliException;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageReference;
 import dev.vt.images.layout.ImageLayout;
+import dev.vt.manifest.BuildSpec;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +56,27 @@ public final class ImageBuild {
                 .findFirst();
     }
 
+    /**
+     * Returns the file that a manifest's settings select, if it exists.
+     *
+     * @param directory the manifest's directory
+     */
+    public static Optional<Path> file(Path directory, BuildSpec settings) {
+        Path context = resolve(directory, settings.context());
+        return settings.dockerfile() == null
+                ? defaultFile(context)
+                : Optional.of(resolve(context, settings.dockerfile())).filter(Files::isRegularFile);
+    }
+
+    private static Path resolve(Path directory, @Nullable String relative) {
+        try {
+            return relative == null ? directory : directory.resolve(relative).normalize();
+        } catch (InvalidPathException e) {
+            throw LoginOptions.invalid(
+                    "image.build has a path that is not valid: " + e.getReason(), "correct the manifest");
+        }
+    }
+
     /** Whether any build flag was given. */
     public boolean isRequested() {
         return dockerfile != null || !buildArguments.isEmpty() || stage != null || builder != null || platform != null;
@@ -61,9 +85,10 @@ public final class ImageBuild {
     /**
      * Checks the flags and finds the file to build.
      *
-     * @param context the manifest's directory
+     * @param directory the manifest's directory
+     * @param settings those of the manifest, which the flags override
      */
-    public Path check(Session session, Path context) {
+    public Path check(Session session, Path directory, BuildSpec settings) {
         if (candidates().isEmpty()) {
             throw LoginOptions.invalid("unknown builder '" + builder + "'", "use docker, podman or buildah");
         }
@@ -71,10 +96,17 @@ public final class ImageBuild {
             throw LoginOptions.invalid("vt cannot run images for " + platform, "use linux/amd64 or linux/arm64");
         }
         if (dockerfile == null) {
-            return defaultFile(context)
-                    .orElseThrow(() -> LoginOptions.invalid(
-                            "no image: the manifest has no image.ref, and there is no Dockerfile beside it",
-                            "add --image REFERENCE"));
+            return file(directory, settings)
+                    .orElseThrow(() -> settings.context() != null || settings.dockerfile() != null
+                            ? LoginOptions.invalid(
+                                    "file not found: "
+                                            + resolve(
+                                                    resolve(directory, settings.context()),
+                                                    Objects.requireNonNullElse(settings.dockerfile(), "Dockerfile")),
+                                    "correct image.build in the manifest")
+                            : LoginOptions.invalid(
+                                    "no image: the manifest has no image.ref, and there is no Dockerfile beside it",
+                                    "add --image REFERENCE"));
         }
         Path file = session.shell().workingDirectory().resolve(dockerfile);
         if (!Files.isRegularFile(file)) {
@@ -84,8 +116,8 @@ public final class ImageBuild {
     }
 
     /** @return the pushed image's reference; its tag is derived from its digest */
-    public String buildAndPush(Session session, Path context) throws IOException {
-        Path file = check(session, context);
+    public String buildAndPush(Session session, Path directory, BuildSpec settings) throws IOException {
+        Path file = check(session, directory, settings);
         ImageReference repository =
                 PushTarget.inBuiltIn(session, session.target().app().str("name"));
         try (TempDirectory scratch = new TempDirectory(session)) {
@@ -94,7 +126,10 @@ public final class ImageBuild {
             String target = platform == null ? platformOfNodes(session) : platform;
             PushCommand.note(session, "building " + file.getFileName() + " for " + target + " with " + tool.program());
             ImageLayout image = tool.build(
-                            programs, repository.path(), arguments(target, file, context), scratch.directory())
+                            programs,
+                            repository.path(),
+                            arguments(target, file, resolve(directory, settings.context()), settings),
+                            scratch.directory())
                     .loader()
                     .load();
             ImageReference reference = PushTarget.reference(repository.repository() + ":build-"
@@ -109,12 +144,12 @@ public final class ImageBuild {
         }
     }
 
-    private List<String> arguments(String target, Path file, Path context) {
+    private List<String> arguments(String target, Path file, Path context, BuildSpec settings) {
         List<String> arguments = new ArrayList<>(List.of("--platform=" + target, "--file=" + file));
+        settings.args().forEach((name, value) -> arguments.add("--build-arg=" + name + "=" + value));
         buildArguments.forEach(argument -> arguments.add("--build-arg=" + argument));
-        if (stage != null) {
-            arguments.add("--target=" + stage);
-        }
+        Optional.ofNullable(stage == null ? settings.target() : stage)
+                .ifPresent(name -> arguments.add("--target=" + name));
         arguments.add(context.toAbsolutePath().toString());
         return arguments;
     }

@@ -122,7 +122,7 @@ final class LaunchCommand extends VtCommand {
         LaunchDefaults defaults = new LaunchDefaults(session);
         boolean web = template.name().equals("web");
         String host = host(defaults, target, web);
-        ImageFacts facts = defaults.image(target.app(), directory, image);
+        ImageFacts facts = defaults.image(target.app(), ImageBuild.defaultFile(directory), image);
         Starters.Values values = new Starters.Values(
                 target.app().str("name"),
                 target.project().str("name"),
@@ -157,8 +157,9 @@ final class LaunchCommand extends VtCommand {
         LaunchTarget target = LaunchTarget.create(
                 session, name, draft.appName().orElseGet(() -> LaunchDefaults.appName(session, directory, ref)));
         LaunchDefaults defaults = new LaunchDefaults(session);
+        Optional<Path> dockerfile = ImageBuild.file(directory, draft.build());
         ImageFacts.Source images = each -> defaults.image(
-                target.app(), directory, Objects.equals(each, draft.image().orElse(null)) ? ref : each);
+                target.app(), dockerfile, Objects.equals(each, draft.image().orElse(null)) ? ref : each);
         Conversion conversion =
                 SourceFile.convert(source, file, new SourceFile.Options(directory, service, port, images));
         if (hostname != null && !conversion.servesHttp()) {
@@ -182,8 +183,8 @@ final class LaunchCommand extends VtCommand {
             warnings.add("the environment already has secrets, so these were not stored: "
                     + String.join(", ", found.keySet()));
         }
-        if (ref == null && ImageBuild.defaultFile(directory).isEmpty()) {
-            warnings.add("there is no Dockerfile beside vt.toml; add one, or deploy with --image or --dockerfile");
+        if (ref == null && dockerfile.isEmpty()) {
+            warnings.add("the Dockerfile is missing; add it, or deploy with --image or --dockerfile");
         }
         return new LaunchReport(
                 target,

@@ -3,7 +3,6 @@ package dev.vt.cli.launch;
 import dev.vt.cli.core.InputFiles;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliException;
-import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.launch.convert.CommandCheck;
 import dev.vt.cli.launch.convert.Dockerfiles;
@@ -77,12 +76,11 @@ final class LaunchDefaults {
             List<String> volumes,
             @Nullable ImageHealthCheck healthCheck) {}
 
-    /** @param reference null for the Dockerfile in the directory */
-    ImageFacts image(Doc app, Path directory, @Nullable String reference) throws IOException {
+    /** @param reference null for the image that the Dockerfile builds */
+    ImageFacts image(Doc app, Optional<Path> dockerfile, @Nullable String reference) throws IOException {
         if (reference != null) {
             return images.computeIfAbsent(reference, _ -> inspect(app, reference));
         }
-        Optional<Path> dockerfile = ImageBuild.defaultFile(directory);
         return dockerfile.isPresent() ? Dockerfiles.read(InputFiles.text(dockerfile.get())) : ImageFacts.NONE;
     }
 

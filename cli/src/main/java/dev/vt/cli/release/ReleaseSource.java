@@ -7,6 +7,7 @@ import dev.vt.cli.error.CliException;
 import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.manifest.ManifestFile;
+import dev.vt.manifest.BuildSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -74,7 +75,7 @@ public final class ReleaseSource {
                     "remove the build flags, or --image and --release"));
         }
         if (release == null && imageRef(session).isEmpty()) {
-            Path _ = build.check(session, context(session));
+            Path _ = build.check(session, context(session), buildSettings(session));
         }
     }
 
@@ -96,7 +97,8 @@ public final class ReleaseSource {
     /** Creates the release and returns the server's whole response, including the receipt. */
     Doc create(Session session, String key) throws IOException {
         Optional<String> named = imageRef(session);
-        String ref = named.isPresent() ? named.get() : build.buildAndPush(session, context(session));
+        String ref =
+                named.isPresent() ? named.get() : build.buildAndPush(session, context(session), buildSettings(session));
         return session.api().mutate("POST", releases(session), manifestBody(session, ref), key, "creating a release");
     }
 
@@ -133,6 +135,11 @@ public final class ReleaseSource {
             throw new CliException(CliError.usage("invalid_argument", "--image is empty", "add --image REFERENCE"));
         }
         return Optional.of(ref).filter(text -> !text.isEmpty());
+    }
+
+    private BuildSpec buildSettings(Session session) throws IOException {
+        ManifestFile read = file(session);
+        return read == null ? BuildSpec.DEFAULT : read.manifest().build();
     }
 
     private Path context(Session session) {

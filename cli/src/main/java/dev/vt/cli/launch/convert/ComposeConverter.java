@@ -1,6 +1,5 @@
 package dev.vt.cli.launch.convert;
 
-import dev.vt.cli.core.Hints;
 import dev.vt.cli.core.Names;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
@@ -203,14 +202,15 @@ final class ComposeConverter {
         }
         Section build = service.table("build");
         String context = build.text("context").orElse(".");
-        if (!project.path(context).equals(options.directory().toAbsolutePath().normalize())) {
+        if (context.matches("(?s)([a-z]+://|git@).*")) {
             out.skip(
                     build.path("context"),
-                    "The build context is always the directory of vt.toml. Delete that file, and run: vt launch --from "
-                            + Hints.quote(file) + " --dir "
-                            + Hints.quote(project.shown(context).isEmpty() ? "." : project.shown(context)));
+                    "only a local directory can be built; clone it, and set image.build.context");
+            context = ".";
         }
-        BuildSettings.report(out, build, "target");
+        Path directory = options.directory().toAbsolutePath().normalize();
+        BuildSettings.convert(
+                out, build, directory.relativize(project.path(context)).toString(), "target");
     }
 
     private void settings(String name, Section service, ProcessDraft process) {

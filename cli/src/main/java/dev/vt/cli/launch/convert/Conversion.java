@@ -1,5 +1,6 @@
 package dev.vt.cli.launch.convert;
 
+import dev.vt.manifest.BuildSpec;
 import dev.vt.manifest.Finding;
 import dev.vt.manifest.FindingCode;
 import dev.vt.manifest.ManifestResult;
@@ -38,6 +39,8 @@ public final class Conversion {
     @Nullable
     String image;
 
+    BuildSpec build = BuildSpec.DEFAULT;
+
     private @Nullable Web web;
 
     Conversion() {}
@@ -49,6 +52,10 @@ public final class Conversion {
     /** Empty if a Dockerfile builds the image. */
     public Optional<String> image() {
         return Optional.ofNullable(image);
+    }
+
+    public BuildSpec build() {
+        return build;
     }
 
     public boolean servesHttp() {
@@ -242,6 +249,7 @@ public final class Conversion {
                 .append(new TomlTable()
                         .set("ref", Optional.ofNullable(imageRef))
                         .render("[image]"))
+                .append(imageRef == null ? BuildSettings.render(build) : "")
                 .append(vars.render("[env.vars]"));
         processes.forEach(process -> out.append(process.render(secrets.selection(process))));
         out.append(deploy.render("[deploy]"));

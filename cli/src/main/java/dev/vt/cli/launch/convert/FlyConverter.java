@@ -26,7 +26,9 @@ final class FlyConverter {
         out.appName = root.scalar("app", Values::name).orElse(null);
         Section build = root.table("build");
         out.image = build.text("image").orElse(null);
-        BuildSettings.report(out, build, "build-target");
+        if (out.image == null) {
+            BuildSettings.convert(out, build, "", "build-target");
+        }
         Section env = root.table("env");
         for (String name : env.keys()) {
             env.text(name).ifPresent(value -> out.variable(out.vars, env.path(name), name, value));

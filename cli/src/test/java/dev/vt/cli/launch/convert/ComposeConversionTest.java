@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vt.cli.error.CliException;
 import dev.vt.images.ImageHealthCheck;
+import dev.vt.manifest.BuildSpec;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.ManifestResult;
 import dev.vt.manifest.Manifests;
@@ -194,6 +195,19 @@ class ComposeConversionTest {
         assertThat(List.of(result.secret("PASSWORD"), result.secret("DB_PASSWORD"), result.secret("db-root")))
                 .containsExactly("one", "two", "from a file");
         assertThat(result.conversion.missingSecrets()).containsExactly("API_TOKEN");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{VERSION: 22, NPM_TOKEN: canary, HOME: }", "[VERSION=22, NPM_TOKEN=canary, HOME]"})
+    void buildSettingsAreCarriedOverWithoutCredentials(String arguments) throws IOException {
+        Result result = convert(
+                "services: {web: {build: {context: ./web, dockerfile: Prod, target: run, args: " + arguments + "}}}");
+
+        assertThat(((ManifestResult.Valid) Manifests.read(result.text.getBytes(UTF_8)))
+                        .manifest()
+                        .build())
+                .isEqualTo(new BuildSpec("web", "Prod", "run", Map.of("VERSION", "22")));
+        assertThat(result.skipped()).contains("args.NPM_TOKEN", "args.HOME").doesNotContain("canary");
     }
 
     @Test
