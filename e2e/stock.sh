@@ -27,12 +27,6 @@ roots=$home/services/pebble-root.pem
 
 all_steps() { printf '%s\n' up images database web https browser rollout options tasks failures compose; }
 
-# show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see.
-show() {
-  say "   \$ vt ${*:2}"
-  expect_exit "$1" operator "${@:2}"
-  cat "$work/err" "$work/out" | tee "$work/all" | sed 's/^/     /' >&2
-}
 fetch() { on "$client_host" curl -sS --max-time 60 --cacert "$roots" "$@"; }
 # deploy_web CODE [SED_OPTION...]: deploys the sample's manifest with these edits.
 deploy_web() {

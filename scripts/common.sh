@@ -30,6 +30,7 @@ need_packages() {
       python) wanted+=(python3 python3-pytest python3-jinja2 python3-pymysql php-cli) ;;
       sitehost) wanted+=(mmdebstrap systemd-container apt-utils debian-archive-keyring zip unzip procps ansible-core openssh-client python3-dnspython) ;;
       stock) wanted+=(mmdebstrap libnss3-tools) ;;
+      routes) wanted+=(mmdebstrap unbound npm python3-grpcio) ;;
       monitoring) wanted+=(prometheus python3) ;;
       rival) wanted+=(etcd-server wrk) ;;
       http-rival) wanted+=(nginx caddy nghttp2-client python3) ;;

@@ -142,6 +142,12 @@ stage_stock() {
   e2e/stock.sh
 }
 
+stage_routes() {
+  need_packages routes
+  build_all
+  e2e/routes.sh
+}
+
 stage_sites_tools() {
   need_packages sitehost browser
   build_all

@@ -51,6 +51,7 @@ let
     agent.enable = true;
     agent.settings = { server = [ "192.0.2.1:8441" ]; driver = [ "qemu" ]; overlay_device = "vtwg1"; };
     edge.enable = true;
+    edge.openFirewall = true;
     edge.settings = {
       server = [ "192.0.2.1:8441" ]; listen_address = "::"; admin_listen = "127.0.0.1:9090"; unready_seconds = 5; drain_seconds = 30;
       acme_challenge_dir = "/run/vt-acme";
@@ -61,6 +62,7 @@ in
 {
   inherit parts;
   settings = { server = file "server"; agent = file "agent"; edge = file "edge"; };
+  opensDns = elem 53 (concatMap (part: part.networking.firewall.allowedUDPPorts or [ ]) parts);
   failedAssertions = failed parts;
   refusesPassword = failed (evaluate { server = { enable = true; settings.postgres_url = "postgresql://vt:secret@db/vt"; }; }) != [ ];
 }

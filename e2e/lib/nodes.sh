@@ -88,6 +88,12 @@ operator() {
   on "$client_host" env VT_SERVER="$api_urls" VT_CA_FILE="$home/server/ca.pem" \
     XDG_CONFIG_HOME="$home/client" XDG_DATA_HOME="$home/client" XDG_STATE_HOME="$home/client" "$vt_program" "$@"
 }
+# show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see.
+show() {
+  say "   \$ vt ${*:2}"
+  expect_exit "$1" operator "${@:2}"
+  cat "$work/err" "$work/out" | tee "$work/all" | sed 's/^/     /' >&2
+}
 start_server() {
   role server 1 server run --data-dir "$home/server" --listen '[::]:8440' --grpc-listen '[fd99::1]:8441' "${server_flags[@]}"
 }

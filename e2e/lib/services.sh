@@ -38,13 +38,19 @@ start_private_registry() {
   expect_within 30 service_answers 5000/v2/
 }
 
-# Makes the name server below the resolver of every host. It has no records until dns_record adds them.
-start_dns() {
-  local n type=aaaa
+# Makes the services' host the resolver of every host.
+use_name_server() {
+  local n
   for n in $(seq "$hosts_count"); do
     mkdir -p "/etc/netns/$(host "$n")"
     echo "nameserver $(services_address)" >"/etc/netns/$(host "$n")/resolv.conf"
   done
+}
+
+# A name server for every host. It has no records until dns_record adds them.
+start_dns() {
+  local type=aaaa
+  use_name_server
   start_service dns pebble-challtestsrv -dns01 "$(name_server)" -management '[::1]:8055' -defaultIPv4 '' -defaultIPv6 '' \
     -http01 '' -https01 '' -tlsalpn01 ''
   [ "${hosts_ipv6:-yes}" = yes ] || type=a

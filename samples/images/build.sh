@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # samples/images/build.sh NAME...: builds images of Debian packages, as people bring them, as tags of the OCI layout guest/build/samples/images:
-# nginx, postgres, redis, java, and stock_db and stock_web of samples/stock. They share their first layer. Needs root, mmdebstrap, umoci and a mirror of Debian.
+# nginx, postgres, redis, java, chat, and stock_db and stock_web of samples/stock. They share their first layer. Needs root, mmdebstrap, umoci and a mirror of Debian.
 set -euo pipefail
 # Building mounts parts of this machine below a directory that is removed afterwards, whatever happens: nobody else's /dev/shm is in reach
 # of that, because all of it is in a mount namespace of its own.
@@ -77,6 +77,13 @@ stock_web() {
   install -D -m 644 samples/stock/web/app.py "$1/srv/app.py"
 }
 
+chat() {
+  packages nodejs "$1"
+  mkdir -p "$1/srv/chat"
+  cp samples/chat/{.npmrc,package.json,package-lock.json,server.js} "$1/srv/chat"
+  npm ci --silent --omit=dev --prefix "$1/srv/chat"
+}
+
 redis() { packages redis-server "$1"; }
 
 java() {
@@ -116,6 +123,7 @@ for name in "$@"; do
       config redis --config.exposedports 6379/tcp --config.user redis --config.workingdir /var/lib/redis --config.entrypoint redis-server \
         --config.cmd --bind --config.cmd '* -::*' --config.cmd --protected-mode --config.cmd no
       ;;
+    chat) config chat --config.user nobody --config.workingdir /srv/chat --config.cmd node --config.cmd server.js ;;
     java) config java --config.exposedports 8080/tcp --config.user nobody --config.workingdir /srv --config.cmd java --config.cmd Greeter ;;
   esac
 done

@@ -61,6 +61,8 @@ let
     };
   };
 
+  roles = builtins.mapAttrs (role: options: { enable = mkEnableOption "the vt ${role}"; settings = options; }) settings;
+
   configFile = role: (pkgs.formats.toml { }).generate "vt-${role}.toml" (lib.filterAttrs (_: value: value != null) cfg.${role}.settings);
 
   # The units, with their hardening, are those of the package. These drop-ins replace their paths.
@@ -84,7 +86,9 @@ in
 {
   options.services.vt = {
     package = mkOption { type = types.package; description = "The vt package; see package.nix."; };
-  } // builtins.mapAttrs (role: options: { enable = mkEnableOption "the vt ${role}"; settings = options; }) settings;
+  } // roles // {
+    edge = roles.edge // { openFirewall = flag "Open ports 80 and 443, and UDP port 53 for the DNS challenge of a wildcard certificate."; };
+  };
 
   config = mkMerge [
     (mkIf (cfg.server.enable || cfg.agent.enable || cfg.edge.enable) {
@@ -132,6 +136,10 @@ in
       environment.etc."vt/edge.toml".source = configFile "edge";
       systemd.tmpfiles.rules = [ "d /var/lib/vt/edge 0700 vt-edge vt-edge" ];
       systemd.services.vt-edge = service "edge" [ pkgs.bash ] { ExecStart = startEdge; ExecReload = startEdge; };
+    })
+    (mkIf (cfg.edge.enable && cfg.edge.openFirewall) {
+      networking.firewall.allowedTCPPorts = [ 80 443 ];
+      networking.firewall.allowedUDPPorts = [ 53 ];
     })
   ];
 }

@@ -1,12 +1,10 @@
 import { envFlags, send, useList, type Schema } from '../../api';
-import { Action, capitalize, Empty, Notice, Section, Table, Time, type Tone } from '../../ui';
+import { Action, capitalize, Empty, Notice, Section, Table, Time } from '../../ui';
+import { SOURCES, TONES, UPLOAD_FIELDS } from './certificateParts';
 import { envPath, guarded, type EnvProps } from '../context';
 import { State } from '../parts';
 
 type Certificate = Schema<'Certificate'>;
-
-const SOURCES = { acme: 'ACME', cluster_ca: 'Cluster CA', uploaded: 'Uploaded' };
-const TONES: Partial<Record<Certificate['state'], Tone>> = { renewing: 'info', renewal_failed: 'warn' };
 
 /** The result of the DNS check changes without events. */
 const POLL_MS = 10_000;
@@ -25,10 +23,12 @@ export function Certificates({ context }: EnvProps) {
           { header: 'Status', cell: (row) => <State value={row.state} tone={TONES[row.state]} of={row} /> },
           {
             header: 'Source',
-            cell: ({ source, issuer }) => <span title={issuer}>{source ? SOURCES[source] : '–'}</span>,
+            cell: ({ source, issuer, covered_by }) => (
+              <span title={issuer}>{covered_by ?? (source ? SOURCES[source] : '–')}</span>
+            ),
           },
           { header: 'Expires', cell: (row) => <Time value={row.not_after} /> },
-          { header: 'Renewal', cell: ({ managed }) => (managed ? 'Automatic' : 'Manual') },
+          { header: 'Renewal', cell: renewal },
           { header: '', cell: (row) => <CertificateActions context={context} certificate={row} /> },
         ]}
         empty={
@@ -49,7 +49,13 @@ export function Certificates({ context }: EnvProps) {
   );
 }
 
-function CertificateActions({ context, certificate: { hostname, managed } }: EnvProps & { certificate: Certificate }) {
+function renewal({ managed, covered_by }: Certificate): string {
+  if (covered_by) return 'With the wildcard';
+  return managed ? 'Automatic' : 'Manual';
+}
+
+function CertificateActions({ context, certificate }: EnvProps & { certificate: Certificate }) {
+  const { hostname, managed, covered_by } = certificate;
   const path = { ...envPath(context), hostname };
   const verb = managed ? 'renew' : 'manage';
   return (
@@ -57,6 +63,7 @@ function CertificateActions({ context, certificate: { hostname, managed } }: Env
       <Action
         label={managed ? 'Renew' : 'Manage automatically'}
         small
+        disabled={covered_by && `An operator renews the certificate for ${covered_by}.`}
         needs={managed ? 'developer' : guarded(context)}
         description={`Requests a new certificate for ${hostname}. The current one is served until it is issued.`}
         command={() => ['vt', 'certs', verb, hostname, envFlags(context)]}
@@ -69,10 +76,7 @@ function CertificateActions({ context, certificate: { hostname, managed } }: Env
         wide
         needs={guarded(context)}
         description="An uploaded certificate is not renewed automatically."
-        fields={{
-          certificate: { label: 'Certificate', type: 'textarea', required: true, hint: 'PEM, with its intermediates.' },
-          private_key: { label: 'Private key', type: 'textarea', required: true, hint: 'PEM, without a passphrase.' },
-        }}
+        fields={UPLOAD_FIELDS}
         command={() => ['vt', 'certs', 'upload', hostname, '--cert', 'cert.pem', '--key', 'key.pem', envFlags(context)]}
         run={(body, key) => send('put', '/v1/orgs/{org_id}/envs/{env_id}/certificates/{hostname}', path, { body, key })}
       />

@@ -4,6 +4,7 @@ import { Explained, reasonOf } from '../parts';
 import { AddMachine, JoinTokens } from './JoinTokens';
 import { HEARTBEAT_MS, observedConditions, observedTraffic } from './observed';
 import { StateActions } from './StateActions';
+import { WildcardCertificate } from './WildcardCertificate';
 
 function problems(edge: Schema<'Edge'>): string {
   return [
@@ -57,6 +58,7 @@ export default function Edges() {
           </Empty>
         }
       />
+      <WildcardCertificate />
       <JoinTokens kind="edge" />
     </Page>
   );

@@ -28,6 +28,44 @@ final class HttpsGoldens extends GoldenCases {
                 "edges":2,"created_at":"2026-01-01T00:00:00Z","updated_at":"2026-01-01T00:00:00Z","resource_version":2,%s}""".formatted(ORG, PROJECT, APP, ENV, hostname, fields);
     }
 
+    private static final String WILDCARD = "/v1/wildcard-certificate";
+
+    private static String wildcard(String fields, String dnsStatus) {
+        return """
+                {"id":"cert_01k9ejze95es8r65rzyjka7942","hostname":"*.apps.example.com","managed":true,"source":"acme","edges":2,
+                "created_at":"2026-01-01T00:00:00Z","updated_at":"2026-01-01T00:00:00Z","resource_version":2,%s,"dns":{"status":"%s",
+                "records":[{"type":"NS","name":"_acme-challenge.apps.example.com","value":"ns.apps.example.com","status":"%s"}]}}""".formatted(fields, dnsStatus, dnsStatus);
+    }
+
+    private static Consumer<StubApi> withWildcard(String certificate) {
+        return api ->
+                api.on("GET " + WILDCARD, "{\"app_domain\":\"apps.example.com\",\"certificate\":" + certificate + "}");
+    }
+
+    private void defineWildcard() {
+        String pending = wildcard("\"state\":\"pending\",\"edges_current\":0", "unchecked");
+        String valid = wildcard("\"state\":\"valid\",\"edges_current\":2,\"not_after\":\"2026-04-01T00:00:00Z\"", "ok");
+        Consumer<StubApi> ordering =
+                api -> changed(api, "POST " + WILDCARD + "/manage", "wildcard_certificate.manage", pending);
+        both("certs-wildcard-show", "certs wildcard show", withWildcard(valid));
+        text(
+                "certs-wildcard-none",
+                "certs wildcard",
+                api -> api.on("GET " + WILDCARD, "{\"app_domain\":\"apps.example.com\"}"));
+        text("certs-wildcard-manage", "certs wildcard manage", ordering);
+        text("certs-wildcard-manage-wait", "certs wildcard manage --wait", ordering.andThen(withWildcard(valid)));
+        text(
+                "certs-wildcard-renew",
+                "certs wildcard renew",
+                api -> changed(
+                        api,
+                        "POST " + WILDCARD + "/renew",
+                        "wildcard_certificate.renew",
+                        valid.replace("\"valid\"", "\"renewing\"")));
+        text("certs-wildcard-upload-no-file", "certs wildcard upload --cert nosuch.pem");
+        text("certs-wildcard-delete-unconfirmed", "certs wildcard delete", withWildcard(valid));
+    }
+
     private static Consumer<StubApi> renewing(String result) {
         return api -> changed(
                 api.on("GET " + ITEM, result),
@@ -38,6 +76,7 @@ final class HttpsGoldens extends GoldenCases {
 
     @Override
     void define() {
+        defineWildcard();
         both(
                 "certs",
                 "certs",

@@ -1,5 +1,6 @@
 package dev.vt.edge;
 
+import dev.vt.edge.dns.ChallengeDns;
 import dev.vt.edge.handoff.ChallengeFiles;
 import dev.vt.edge.handoff.ProxyOptions;
 import dev.vt.edge.handoff.ProxyReport.RouteLoad;
@@ -72,6 +73,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     private final CertificateRenewal renewal;
     private final BackendProbes probes;
     private final OverlayWait overlay;
+    private final ChallengeDns dns;
     private final HttpSupervisor http;
     private volatile @Nullable AdminServer admin;
     private final Optional<PidFile> pidFile;
@@ -95,7 +97,9 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
                 observer,
                 new ChallengeFiles(options.challengeDir().map(Path::toString).orElse(null)));
         this.requestedDrain = new RequestedDrain(relay, options.unreadyTime(), options.drainTime());
-        this.http = new HttpSupervisor(relay, new CertificateStore(dataDir, identity.clusterId()), this::proxyOptions);
+        this.dns = new ChallengeDns(options.listenAddress(), ChallengeDns.PORT);
+        this.http =
+                new HttpSupervisor(relay, new CertificateStore(dataDir, identity.clusterId()), dns, this::proxyOptions);
         this.applier = new TableApplier(identity, relay, new TableStore(dataDir.resolve("tables")), this::tableApplied);
         this.pidFile = options.pidFile().map(PidFile::new);
         Optional<ProcessHandle> predecessor = pidFile.flatMap(PidFile::otherEdge);
@@ -321,6 +325,8 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         TimeUnit.MILLISECONDS.sleep(replaced ? 0 : options.unreadyTime().toMillis());
         // Stop following the server: a successor process with the same identity may take over the stream.
         follower.close();
+        // It would answer without the challenges that arrive from now on.
+        dns.close();
         int left = relay.drain(options.drainTime().orElse(relay.settings().drain()));
         log.info("edge drained reset={}", left);
     }
@@ -335,6 +341,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         closeAdmin();
         relay.close();
         http.close();
+        dns.close();
         accessLog.ifPresent(AccessLog::close);
     }
 }

@@ -18,7 +18,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The commands that change a certificate: {@code vt certs renew}, {@code upload} and {@code manage}. */
@@ -31,32 +30,34 @@ final class CertChanges {
         /** Edges that have not acknowledged a certificate after this long are taken to be disconnected. */
         private static final Duration EDGE_GRACE = Duration.ofSeconds(10);
 
-        @Parameters(paramLabel = "HOST", description = "Hostname of an HTTP route")
-        String host;
-
         @Mixin
         private WaitOptions waiting;
 
         private @Nullable Instant issuedSeenAt;
 
+        /** Reads the certificate again. */
+        abstract Doc read(Session session, String hostname);
+
+        /** Returns the target that the receipt names. */
+        abstract String target(Session session);
+
         /** @param done the headline once the certificate is served */
         int finish(Session session, Doc response, String accepted, String done) {
-            String hostname = response.str("resource.hostname");
+            Doc[] latest = {response.get("resource")};
+            Certificate certificate = latest[0].as(Certificate.class);
+            String hostname = certificate.hostname();
             Receipt receipt = new Receipt(
                     accepted + " " + hostname,
-                    session.target().label(),
+                    target(session),
                     response,
                     session.idempotencyKey(),
-                    List.of(new Receipt.Next("describe", "vt certs describe " + hostname)));
+                    List.of(new Receipt.Next("describe", certificate.describeCommand())));
             if (!waiting.isRequested()) {
-                receipt.withWarnings(CertCommands.advice(response.get("resource")))
-                        .print(session);
+                receipt.withWarnings(certificate.advice()).print(session);
                 return 0;
             }
-            Doc[] latest = {response.get("resource")};
             Waiter.Result result = Waiter.poll(session, waiting, () -> {
-                latest[0] = session.api()
-                        .get(CertCommands.path(session, hostname), "reading the certificate of " + hostname);
+                latest[0] = read(session, hostname);
                 return observe(session, latest[0]);
             });
             Map<String, Object> updated = new LinkedHashMap<>(response.members());
@@ -75,30 +76,46 @@ final class CertChanges {
             return result.outcome().exitCode();
         }
 
-        private Waiter.Observation observe(Session session, Doc certificate) {
-            String state = certificate.str("state");
-            String served = certificate.str("edges_current") + " of " + certificate.str("edges")
-                    + " edges serve the certificate";
+        private Waiter.Observation observe(Session session, Doc response) {
+            Certificate certificate = response.as(Certificate.class);
+            String state = certificate.state();
+            String served = certificate.edgesCurrent() + " of " + certificate.edges() + " edges serve the certificate";
             Map<String, String> lines = Map.of("certificate", state.equals("valid") ? served : "certificate " + state);
-            Map<String, Object> data = Map.of("certificate", certificate);
+            Map<String, Object> data = Map.of("certificate", response);
             if (!state.equals("valid")) {
-                boolean failed = !Set.of("", "no_edge").contains(certificate.str("reason_code"));
-                return new Waiter.Observation(
-                        failed ? Outcome.FAILED : null, CertCommands.advice(certificate), lines, data);
+                boolean failed = !Set.of("", "no_edge").contains(certificate.reasonCode());
+                return new Waiter.Observation(failed ? Outcome.FAILED : null, certificate.advice(), lines, data);
             }
             Instant now = session.shell().clock().instant();
             Instant since = Objects.requireNonNullElse(issuedSeenAt, now);
             issuedSeenAt = since;
-            long current = certificate.number("edges_current");
-            boolean everywhere = current > 0 && current == certificate.number("edges");
+            long current = certificate.edgesCurrent();
+            boolean everywhere = current > 0 && current == certificate.edges();
             boolean done = everywhere || (current > 0 && now.isAfter(since.plus(EDGE_GRACE)));
             return new Waiter.Observation(
                     done ? Outcome.SUCCEEDED : null, everywhere ? List.of() : List.of(served), lines, data);
         }
     }
 
+    /** A change of the certificate of one hostname. */
+    @SuppressWarnings("NullAway.Init")
+    abstract static class OfHost extends Change {
+        @Parameters(paramLabel = "HOST", description = "Hostname of an HTTP route")
+        String host;
+
+        @Override
+        Doc read(Session session, String hostname) {
+            return session.api().get(CertCommands.path(session, hostname), "reading the certificate of " + hostname);
+        }
+
+        @Override
+        String target(Session session) {
+            return session.target().label();
+        }
+    }
+
     @Command(name = "renew", description = "Renew a managed certificate now, or retry a failed one")
-    static final class Renew extends Change {
+    static final class Renew extends OfHost {
         @Override
         protected int run(Session session) {
             Doc response = session.change(
@@ -110,7 +127,7 @@ final class CertChanges {
     @Command(
             name = "manage",
             description = "Replace an uploaded certificate with one that is issued and renewed automatically")
-    static final class Manage extends Change {
+    static final class Manage extends OfHost {
         @Override
         protected int run(Session session) {
             Doc response = session.change(
@@ -122,33 +139,14 @@ final class CertChanges {
 
     @Command(name = "upload", description = "Upload your own certificate; it is not renewed automatically")
     @SuppressWarnings("NullAway.Init")
-    static final class Upload extends Change {
-        @Option(
-                names = "--cert",
-                paramLabel = "FILE",
-                required = true,
-                description = "Certificate file, optionally with intermediates, or - for stdin; repeatable")
-        private List<String> certificates;
-
-        @Option(
-                names = "--key",
-                paramLabel = "FILE",
-                description = "Private key file, or - for stdin (default: the key in the certificate file)")
-        private @Nullable String key;
+    static final class Upload extends OfHost {
+        @Mixin
+        private UploadFiles files;
 
         @Override
         protected int run(Session session) throws IOException {
             String path = CertCommands.path(session, host);
-            StringBuilder chain = new StringBuilder();
-            for (String file : certificates) {
-                chain.append(PemFile.read(session, file)).append('\n');
-            }
-            String keyPem = key == null || certificates.contains(key) ? chain.toString() : PemFile.read(session, key);
-            Doc response = session.change(
-                    "PUT",
-                    path,
-                    Map.of("certificate", chain.toString(), "private_key", keyPem),
-                    "uploading the certificate of " + host);
+            Doc response = session.change("PUT", path, files.body(session), "uploading the certificate of " + host);
             return finish(session, response, "uploaded the certificate of", "uploaded the certificate of");
         }
     }

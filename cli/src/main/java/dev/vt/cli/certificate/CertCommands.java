@@ -8,7 +8,6 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Table;
 import dev.vt.cli.output.Text;
 import dev.vt.manifest.Hostnames;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -33,47 +32,29 @@ final class CertCommands {
                                 "vt certs list")));
     }
 
-    /** Returns the problems and suggested actions for a certificate; empty if there are none. */
-    static List<String> advice(Doc certificate) {
-        List<String> lines = new ArrayList<>();
-        certificate.get("detail").text().ifPresent(lines::add);
-        certificate.at("dns.detail").text().ifPresent(lines::add);
-        if (!certificate.str("reason_code").isEmpty()
-                && !certificate.str("next_attempt_at").isEmpty()) {
-            lines.add("next attempt at " + Text.time(certificate.str("next_attempt_at"))
-                    + (certificate.str("reason_code").equals("rate_limited")
-                            ? ""
-                            : ", or now with: vt certs renew " + certificate.str("hostname")));
-        }
-        return lines;
-    }
-
-    private static String issuer(Doc certificate) {
-        return certificate.str("issuer").replaceFirst("^(?:.*, )?CN=([^,]+).*$", "$1");
-    }
-
     @Command(name = "list", description = "List the environment's certificates and any problems")
     static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
             List<Doc> items = session.api().list(collection(session), "listing certificates").stream()
-                    .sorted(Comparator.comparing(item -> item.str("hostname")))
+                    .sorted(Comparator.comparing(
+                            item -> item.as(Certificate.class).hostname()))
                     .toList();
-            session.printList("certificate", items, () -> {
+            session.printList("certificate", items, Certificate.class, certificates -> {
                 Table table = new Table("HOSTNAME", "STATE", "SOURCE", "ISSUER", "EXPIRES", "DNS");
-                items.forEach(item -> table.row(
-                        item.str("hostname"),
-                        item.str("state"),
-                        item.str("source"),
-                        issuer(item),
-                        Text.time(item.str("not_after")),
-                        item.str("dns.status")));
+                certificates.forEach(each -> table.row(
+                        each.hostname(),
+                        each.state(),
+                        each.coveredBy().isEmpty() ? each.source() : each.coveredBy(),
+                        each.issuerName(),
+                        Text.time(each.notAfter()),
+                        each.dns().status()));
                 table.print(session.out(), session.width());
-                for (Doc item : items) {
-                    if (!advice(item).isEmpty()) {
+                for (Certificate each : certificates) {
+                    if (!each.advice().isEmpty()) {
                         session.out().println();
-                        session.out().println(Text.safe(item.str("hostname")) + ":");
-                        advice(item).forEach(line -> session.out().println("  " + Text.safe(line)));
+                        session.out().println(Text.safe(each.hostname()) + ":");
+                        each.advice().forEach(line -> session.out().println("  " + Text.safe(line)));
                     }
                 }
                 if (items.isEmpty()) {
@@ -96,42 +77,11 @@ final class CertCommands {
             if (session.globals().isJson()) {
                 session.print("vt.certificate/v1", "item", item);
             } else if (session.globals().isIds()) {
-                session.out().println(item.str("id"));
+                session.out().println(item.as(Certificate.class).id());
             } else {
-                print(session, item);
+                item.as(Certificate.class).print(session);
             }
             return 0;
-        }
-
-        private static void print(Session session, Doc item) {
-            session.out().println("certificate " + Text.safe(item.str("hostname")));
-            for (String field : List.of("id", "state", "source", "issuer", "serial", "fingerprint")) {
-                line(session, field, item.str(field));
-            }
-            line(session, "valid from", Text.time(item.str("not_before")));
-            line(session, "expires", Text.time(item.str("not_after")));
-            if (item.str("reason_code").isEmpty()) {
-                line(
-                        session,
-                        "renews",
-                        item.flag("managed") ? Text.time(item.str("next_attempt_at")) : "not automatically");
-            }
-            line(session, "edges", item.str("edges_current") + " of " + item.str("edges") + " serve it");
-            line(session, "dns", item.str("dns.status"));
-            List<Doc> records = item.get("dns").list("records");
-            if (!records.isEmpty()) {
-                Table table = new Table("NAME", "TYPE", "VALUE", "STATUS");
-                records.forEach(record ->
-                        table.row(record.str("name"), record.str("type"), record.str("value"), record.str("status")));
-                table.print(session.out(), "    ", session.width());
-            }
-            advice(item).forEach(text -> line(session, "note", text));
-        }
-
-        private static void line(Session session, String label, String value) {
-            if (!value.isEmpty()) {
-                session.out().println("  " + label + ": " + Text.safe(value));
-            }
         }
     }
 

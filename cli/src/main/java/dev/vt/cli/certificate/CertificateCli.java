@@ -26,5 +26,18 @@ public final class CertificateCli implements CommandProvider {
                         "vt certs upload shop.example.com --cert fullchain.pem --key privkey.pem --env prod");
         certs.add("manage", CertChanges.Manage::new);
         certs.add("ca", CertCommands.Ca::new);
+        certs.add("wildcard", WildcardCommands.Show::new)
+                .summary("Manage the cluster's one certificate for all names below the app domain")
+                .subcommands(CertificateCli::addWildcardCommands);
+    }
+
+    private static void addWildcardCommands(CommandSet wildcard) {
+        wildcard.add("show", WildcardCommands.Show::new);
+        wildcard.add("manage", WildcardCommands.Manage::new)
+                .example("Order it, and print the DNS record to add", "vt certs wildcard manage");
+        wildcard.add("renew", WildcardCommands.Renew::new);
+        wildcard.add("upload", WildcardCommands.Upload::new)
+                .example("Serve your own", "vt certs wildcard upload --cert fullchain.pem --key privkey.pem");
+        wildcard.add("delete", WildcardCommands.Delete::new);
     }
 }

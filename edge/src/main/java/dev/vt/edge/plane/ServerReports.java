@@ -130,6 +130,8 @@ final class ServerReports {
 
     void heartbeat() {
         heartbeatAt = System.nanoTime();
+        Map<String, String> conditions = new TreeMap<>(credentials.conditions());
+        conditions.putAll(http.conditions());
         byte[] observed = Json.bytes(Map.of(
                 "open_connections",
                 relay.openConnections(),
@@ -140,7 +142,7 @@ final class ServerReports {
                 "failed_ports",
                 relay.failedPorts(),
                 "conditions",
-                credentials.conditions(),
+                conditions,
                 "identity",
                 credentials.observed()));
         out.onNext(FromEdge.newBuilder()

@@ -3,6 +3,7 @@ package dev.vt.edge.supervisor;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.api.edge.EdgeTableChange;
+import dev.vt.edge.dns.ChallengeDns;
 import dev.vt.edge.handoff.ProxyOptions;
 import dev.vt.edge.handoff.ProxyReport;
 import dev.vt.edge.handoff.ProxyUpdate;
@@ -15,7 +16,9 @@ import dev.vt.telemetry.Exposition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
@@ -43,6 +46,7 @@ public final class HttpSupervisor implements AutoCloseable {
 
     private final Relay relay;
     private final CertificateStore store;
+    private final ChallengeDns dns;
     private final Function<String, ProxyOptions> options;
     private final Semaphore changed = new Semaphore(0);
     private final AtomicInteger restarts = new AtomicInteger();
@@ -61,9 +65,11 @@ public final class HttpSupervisor implements AutoCloseable {
     private record Desired(EdgeTable table, HttpRoutes routes) {}
 
     /** @param options returns the proxy's options for a socket name */
-    public HttpSupervisor(Relay relay, CertificateStore store, Function<String, ProxyOptions> options) {
+    public HttpSupervisor(
+            Relay relay, CertificateStore store, ChallengeDns dns, Function<String, ProxyOptions> options) {
         this.relay = relay;
         this.store = store;
+        this.dns = dns;
         this.options = options;
         this.certificates = store.load().orElse(null);
         this.thread = Thread.ofPlatform().name("edge-http-supervisor").daemon().unstarted(this::supervise);
@@ -79,6 +85,7 @@ public final class HttpSupervisor implements AutoCloseable {
         this.probing = probing;
         this.statusChanged = statusChanged;
         startingWithEdge = !desired.routes().isEmpty();
+        Optional.ofNullable(certificates).ifPresent(saved -> dns.serve(saved.zones()));
         thread.start();
     }
 
@@ -104,6 +111,8 @@ public final class HttpSupervisor implements AutoCloseable {
         } catch (IOException e) {
             log.error("certificates could not be saved, serving them anyway revision={}", next.revision(), e);
         }
+        // First, because the revision can be acknowledged as soon as it is set.
+        dns.serve(next.zones());
         certificates = next;
         changed.release();
     }
@@ -135,6 +144,11 @@ public final class HttpSupervisor implements AutoCloseable {
     /** Whether the proxy serves the newest routes and backends; true also if there are none. */
     public boolean isUpToDate() {
         return status.routes().equals(desired.routes());
+    }
+
+    /** Returns what keeps challenges from being served, by code. */
+    public Map<String, String> conditions() {
+        return dns.conditions();
     }
 
     /** The proxy's last report, at most about a second old. */

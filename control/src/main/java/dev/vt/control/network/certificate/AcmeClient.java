@@ -4,6 +4,7 @@ import dev.vt.control.cluster.config.section.AcmeSection;
 import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
 import dev.vt.control.network.certificate.CertificateEvent.ChallengePublished;
 import dev.vt.control.network.certificate.CertificateEvent.Reason;
+import dev.vt.kernel.Hostname;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -34,6 +35,8 @@ import org.shredzone.acme4j.PollableResource;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Challenge;
+import org.shredzone.acme4j.challenge.Dns01Challenge;
 import org.shredzone.acme4j.challenge.Http01Challenge;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
@@ -43,7 +46,7 @@ import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.exception.AcmeServerException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
-/** Orders certificates from an ACME directory (RFC 8555) with HTTP-01 challenges. Thread-safe; every wait is bounded. */
+/** Orders certificates from an ACME directory (RFC 8555) by HTTP-01, or by DNS-01 for a wildcard. Thread-safe; every wait is bounded. */
 final class AcmeClient implements AutoCloseable {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(90);
@@ -93,7 +96,10 @@ final class AcmeClient implements AutoCloseable {
             Order order = login().newOrder().domain(hostname).create();
             for (Authorization authorization : order.getAuthorizations()) {
                 if (authorization.getStatus() != Status.VALID) {
-                    validate(authorization, responder);
+                    validate(
+                            Hostname.isWildcard(hostname)
+                                    ? byDns(authorization, responder)
+                                    : byHttp(authorization, responder));
                 }
             }
             KeyPair key = CertificateKeys.generate();
@@ -134,8 +140,18 @@ final class AcmeClient implements AutoCloseable {
         }
     }
 
-    private void validate(Authorization authorization, Responder responder)
-            throws AcmeException, IssuanceException, InterruptedException {
+    private static Challenge byDns(Authorization authorization, Responder responder)
+            throws IssuanceException, InterruptedException {
+        Dns01Challenge challenge = authorization
+                .findChallenge(Dns01Challenge.class)
+                .orElseThrow(() ->
+                        new IssuanceException(Reason.CA_REJECTED, "the CA offers no DNS-01 challenge for this name"));
+        responder.publish(new ChallengePublished("", challenge.getDigest()));
+        return challenge;
+    }
+
+    private static Challenge byHttp(Authorization authorization, Responder responder)
+            throws IssuanceException, InterruptedException {
         Http01Challenge challenge = authorization
                 .findChallenge(Http01Challenge.class)
                 .orElseThrow(() ->
@@ -145,6 +161,10 @@ final class AcmeClient implements AutoCloseable {
                     Reason.CA_REJECTED, "the CA sent a challenge token of more than 256 characters");
         }
         responder.publish(new ChallengePublished(challenge.getToken(), challenge.getAuthorization()));
+        return challenge;
+    }
+
+    private static void validate(Challenge challenge) throws AcmeException, IssuanceException, InterruptedException {
         if (challenge.getStatus() == Status.PENDING) {
             challenge.trigger();
         }

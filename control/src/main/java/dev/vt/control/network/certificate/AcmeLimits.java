@@ -2,6 +2,7 @@ package dev.vt.control.network.certificate;
 
 import com.google.common.net.InternetDomainName;
 import dev.vt.control.cluster.config.section.AcmeSection;
+import dev.vt.kernel.Hostname;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -102,7 +103,7 @@ record AcmeLimits(AcmeSection config, Map<String, Instant> times) {
         if (renewal) {
             return List.of(name);
         }
-        String domain = registeredDomain(hostname);
+        String domain = registeredDomain(Hostname.withoutWildcard(hostname));
         return List.of(
                 name,
                 new Bucket(

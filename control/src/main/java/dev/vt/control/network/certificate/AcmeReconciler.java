@@ -91,7 +91,7 @@ final class AcmeReconciler implements Reconciler {
         }
         Issuer.Policy policy = policies.get();
         List<SystemMutations.Outcome> reused = all.stream()
-                .filter(each -> each.state().current() == null && policy.issuer(each.hostname()) instanceof Issuer.Acme)
+                .filter(each -> each.state().current() == null && policy.issuer(each) instanceof Issuer.Acme)
                 .map(each -> reuse(each, policy.acme().directory()))
                 .filter(outcome -> !(outcome instanceof SystemMutations.Outcome.Unchanged))
                 .toList();
@@ -126,7 +126,7 @@ final class AcmeReconciler implements Reconciler {
         AcmeLimits limits = policy.limits();
         List<Certificate> due = new ArrayList<>();
         for (Certificate each : all.stream()
-                .filter(each -> policy.issuer(each.hostname()) instanceof Issuer.Acme)
+                .filter(each -> policy.issuer(each) instanceof Issuer.Acme)
                 .sorted(Comparator.comparing(each -> each.row().updatedAt()))
                 .toList()) {
             Issuer.Acme acme = new Issuer.Acme(each.hostname(), limits);

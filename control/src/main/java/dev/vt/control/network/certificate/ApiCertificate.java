@@ -127,7 +127,7 @@ public final class ApiCertificate implements AutoCloseable {
                     fix));
         }
         Instant end = leaf.getNotAfter().toInstant();
-        return CertificateProblems.expiresSoon(leaf.getNotBefore().toInstant(), end, clock.instant())
+        return CertificatePlanner.expiresSoon(leaf.getNotBefore().toInstant(), end, clock.instant())
                 ? List.of(ActiveProblem.warning(
                         "api_certificate_expiring",
                         Subject.CLUSTER,

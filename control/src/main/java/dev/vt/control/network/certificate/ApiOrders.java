@@ -146,7 +146,7 @@ final class ApiOrders {
     private Identity order(Issuer.Acme acme, ApiChallenges.Ports ports, boolean renewal)
             throws IssuanceException, InterruptedException {
         String domain = source.domain();
-        if (!(new Issuer.Policy(acme.limits(), false, "", Set.of()).issuer(domain) instanceof Issuer.Acme)) {
+        if (!(new Issuer.Policy(acme.limits(), false, "", Set.of(), null).issuer(domain) instanceof Issuer.Acme)) {
             throw new IssuanceException(
                     Reason.CA_REJECTED, "public CAs issue no certificate for the reserved name " + domain);
         }

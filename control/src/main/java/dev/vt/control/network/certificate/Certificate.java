@@ -58,13 +58,33 @@ record Certificate(AggregateRow row, String hostname, CertificateState state, lo
                 .findOne();
     }
 
+    /** Returns the wildcard certificate of the app domain. There is at most one. */
+    static Optional<Certificate> clusterWide(Handle handle) {
+        return handle.createQuery("SELECT * FROM certificates WHERE env_id IS NULL AND deleted_at IS NULL")
+                .map((row, context) -> of(row))
+                .findOne();
+    }
+
+    boolean isClusterWide() {
+        return row.envId() == null;
+    }
+
+    /** Returns the command that replaces an uploaded certificate with a managed one. */
+    String manageCommand() {
+        return isClusterWide() ? "vt certs wildcard manage" : "vt certs manage " + hostname;
+    }
+
+    String describeCommand() {
+        return isClusterWide() ? "vt certs wildcard show" : "vt certs describe " + hostname;
+    }
+
     String id() {
         return row.id();
     }
 
     /** Returns the served routes of the hostname, oldest first. */
     List<Route> routes(Handle handle) {
-        return Routes.http(handle, Objects.requireNonNull(row.orgId()), hostname);
+        return isClusterWide() ? List.of() : Routes.http(handle, Objects.requireNonNull(row.orgId()), hostname);
     }
 
     AggregateKey key() {
@@ -99,6 +119,16 @@ record Certificate(AggregateRow row, String hostname, CertificateState state, lo
         Certificate created = new Certificate(row, hostname, CertificateState.NEW, 0, 0);
         draft.race(new Precondition.Claim("certificate", of.orgId() + "/" + hostname, created.key()));
         created.append(draft, new CertificateEvent.Created(hostname));
+        return created;
+    }
+
+    /** Like {@link #create}, for the wildcard of the app domain. */
+    static Certificate createClusterWide(Draft draft, String wildcard) {
+        AggregateRow row =
+                new AggregateRow(draft.newId("cert"), null, null, null, null, 0, draft.now(), draft.now(), null, 0);
+        Certificate created = new Certificate(row, wildcard, CertificateState.NEW, 0, 0);
+        draft.race(new Precondition.Claim("certificate", "cluster", created.key()));
+        created.append(draft, new CertificateEvent.WildcardCreated(wildcard));
         return created;
     }
 }

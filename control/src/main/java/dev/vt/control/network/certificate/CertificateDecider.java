@@ -21,10 +21,17 @@ final class CertificateDecider {
                             ErrorCode.INVALID_STATE,
                             "the certificate of " + certificate.hostname()
                                     + " was uploaded; upload a new one, or return to a managed certificate")
-                    .withHint("vt certs manage " + certificate.hostname()));
+                    .withHint(certificate.manageCommand()));
         }
         if (issuer instanceof Issuer.None none) {
             return Decision.refuse(ErrorCode.INVALID_STATE, none.detail());
+        }
+        if (!manage && issuer instanceof Issuer.Covered(String wildcard)) {
+            return Decision.refuse(Problem.of(
+                            ErrorCode.INVALID_STATE,
+                            certificate.hostname() + " uses the cluster's certificate for " + wildcard
+                                    + ", which only an operator can renew")
+                    .withHint("vt certs wildcard renew"));
         }
         if (CertificatePlanner.isDue(state, issuer, now)) {
             return Decision.unchanged();
@@ -37,7 +44,7 @@ final class CertificateDecider {
                                 "the next order for " + certificate.hostname() + " must wait until "
                                         + allowed.truncatedTo(ChronoUnit.SECONDS)
                                         + " to stay within the CA's rate limits")
-                        .withHint("vt certs describe " + certificate.hostname()));
+                        .withHint(certificate.describeCommand()));
             }
         }
         return Decision.accept(new CertificateEvent.RenewalRequested());

@@ -45,6 +45,10 @@ sealed interface CertificateEvent {
     @EventType("certificate.created")
     record Created(@Text(max = 253) String hostname) implements CertificateEvent {}
 
+    /** Like {@link Created}, for the certificate of the app domain, which has no owner and no route. */
+    @EventType("certificate.wildcard_created")
+    record WildcardCreated(@Text(max = 253) String hostname) implements CertificateEvent {}
+
     /**
      * @param origin the ACME directory, or the fingerprint of the cluster's CA; empty for an upload
      * @param fingerprint SHA-256 of the leaf certificate
@@ -72,7 +76,7 @@ sealed interface CertificateEvent {
         }
     }
 
-    /** The response to an HTTP-01 challenge, which edges serve to any client. */
+    /** The response to a challenge, which edges serve to any client. For DNS-01, the token is empty and the response is the TXT value. */
     @EventType("certificate.challenge_published")
     record ChallengePublished(
             @Text(max = 256) String token, @Text(max = 512) String keyAuthorization) implements CertificateEvent {}
@@ -90,7 +94,7 @@ sealed interface CertificateEvent {
         }
     }
 
-    /** @param correct whether the addresses were right as far as this server could tell */
+    /** @param correct whether the addresses, or the delegation of the cluster's wildcard, were right as far as this server could tell */
     @EventType("certificate.dns_checked")
     record DnsChecked(@Size(max = 32) List<@Text(max = 64) String> addresses, boolean correct)
             implements CertificateEvent {

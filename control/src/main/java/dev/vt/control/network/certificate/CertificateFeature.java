@@ -1,10 +1,12 @@
 package dev.vt.control.network.certificate;
 
+import dev.vt.api.edge.EdgeCertificates.Zone;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.crypto.ca.AuthoritySet;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Endpoint;
@@ -23,6 +25,7 @@ import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Projection;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -59,10 +62,15 @@ public final class CertificateFeature implements Feature, RouteCertificates {
 
     @Override
     public List<OverviewSource> overview() {
-        return List.of(new OverviewSource.Problems(
-                "certificates",
-                Access.org("routes:read"),
-                visible -> wiring.state().read(handle -> problems(handle, visible))));
+        return List.of(
+                new OverviewSource.Problems(
+                        "certificates",
+                        Access.org("routes:read"),
+                        visible -> wiring.state().read(handle -> problems(handle, visible))),
+                OverviewSource.problems(
+                        "the wildcard certificate",
+                        Access.operator("cluster:read"),
+                        () -> wiring.state().read(this::wildcardProblems)));
     }
 
     @Override
@@ -110,13 +118,11 @@ public final class CertificateFeature implements Feature, RouteCertificates {
             return Optional.of(new Unavailable(false, "the certificate is being issued"));
         }
         List<EdgeDelivery.Recipient> edges = EdgeDelivery.recipients(handle, certificate);
-        return CertificateStatus.of(
-                        certificate,
-                        policy(handle).issuer(hostname),
-                        edges,
-                        wiring.clock().instant())
+        Issuer.Policy policy = policy(handle);
+        long firstRevision = policy.served(certificate).firstRevision();
+        return CertificateStatus.of(certificate, policy, edges, wiring.clock().instant())
                 .unavailable()
-                .or(() -> edges.stream().anyMatch(edge -> edge.has(certificate.firstRevision()))
+                .or(() -> edges.stream().anyMatch(edge -> edge.has(firstRevision))
                         ? Optional.empty()
                         : Optional.of(new Unavailable(false, "the certificate has not reached an edge yet")));
     }
@@ -128,7 +134,8 @@ public final class CertificateFeature implements Feature, RouteCertificates {
         CertificateGauges.publish(
                 metrics,
                 wiring.state().read(Certificate::all).stream()
-                        .map(each -> CertificateStatus.of(each, policy.issuer(each.hostname()), List.of(), now))
+                        .map(each -> CertificateStatus.of(each, policy, List.of(), now))
+                        .filter(status -> status.coveredBy() == null)
                         .toList());
     }
 
@@ -136,14 +143,40 @@ public final class CertificateFeature implements Feature, RouteCertificates {
         Issuer.Policy policy = policy(handle);
         Instant now = wiring.clock().instant();
         return Certificate.all(handle).stream()
-                .filter(each -> visible.test(each.row().owner()))
+                .filter(each -> !each.isClusterWide() && visible.test(each.row().owner()))
                 .flatMap(each -> CertificateProblems.of(
                         Subject.env(each.row().owner()),
-                        CertificateStatus.of(
-                                each, policy.issuer(each.hostname()), EdgeDelivery.recipients(handle, each), now),
+                        CertificateStatus.of(each, policy, EdgeDelivery.recipients(handle, each), now),
                         now)
                         .stream())
                 .toList();
+    }
+
+    private List<ActiveProblem> wildcardProblems(Handle handle) {
+        Instant now = wiring.clock().instant();
+        List<ActiveProblem> problems = new ArrayList<>();
+        Certificate.clusterWide(handle).ifPresent(wildcard -> {
+            List<EdgeDelivery.Recipient> edges = EdgeDelivery.recipients(handle, wildcard);
+            CertificateProblems.ofWildcard(CertificateStatus.of(wildcard, policy(handle), edges, now), now)
+                    .ifPresent(problems::add);
+            edges.forEach(each -> dnsPortProblem(each.edge()).ifPresent(problems::add));
+        });
+        return problems;
+    }
+
+    private Optional<ActiveProblem> dnsPortProblem(Edge edge) {
+        return wiring.presence()
+                .last(edge.id())
+                .map(last -> last.observed()
+                        .path("conditions")
+                        .path(Zone.PORT_UNAVAILABLE)
+                        .textValue())
+                .map(cause -> ActiveProblem.warning(
+                        Zone.PORT_UNAVAILABLE,
+                        Subject.inCluster(Subject.Kind.EDGE, edge.id(), edge.name()),
+                        "edge " + edge.name() + " cannot answer DNS challenges",
+                        cause,
+                        "on the edge, find the program that has the port: sudo ss -lunp 'sport = :53'"));
     }
 
     private Issuer.Policy policy() {
@@ -155,6 +188,10 @@ public final class CertificateFeature implements Feature, RouteCertificates {
                 AcmeLedger.read(handle, ConfigWatch.asOf(handle).acme()),
                 wiring.development(),
                 wiring.authorities().get().fingerprints().getFirst(),
-                wiring.serverNames().all(handle));
+                wiring.serverNames().all(handle),
+                Certificate.clusterWide(handle)
+                        .flatMap(wildcard ->
+                                ValidWildcard.of(wildcard, wiring.clock().instant()))
+                        .orElse(null));
     }
 }

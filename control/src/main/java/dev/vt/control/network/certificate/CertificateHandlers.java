@@ -1,5 +1,6 @@
 package dev.vt.control.network.certificate;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
@@ -13,6 +14,7 @@ import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
@@ -33,15 +35,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** The HTTP endpoints of certificates. A certificate is addressed by its hostname and any environment with a route for it. */
+/** The HTTP endpoints of certificates. A certificate is addressed by its hostname and any environment with a route for it.
+ * The cluster's wildcard has the same operations under a path of its own. */
 final class CertificateHandlers {
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/certificates";
     private static final String ITEM = PATH + "/{hostname}";
+    private static final String WILDCARD = "/v1/wildcard-certificate";
     private static final int MAX_UPLOAD_BYTES = 64 << 10;
 
     /** The request body of an upload, with both fields in PEM form. */
@@ -52,6 +57,12 @@ final class CertificateHandlers {
         }
     }
 
+    record Response(
+            @JsonUnwrapped AggregateRow row, @JsonUnwrapped CertificateStatus status) {}
+
+    record WildcardResponse(
+            @Nullable String appDomain, @Nullable Response certificate) {}
+
     private final Mutations mutations;
     private final StateReader state;
     private final Envs envs;
@@ -59,6 +70,7 @@ final class CertificateHandlers {
     private final Supplier<Issuer.Policy> policies;
     private final Supplier<AuthoritySet> authorities;
     private final Clock clock;
+    private final WildcardTarget wildcard;
 
     CertificateHandlers(
             Mutations mutations,
@@ -75,11 +87,13 @@ final class CertificateHandlers {
         this.policies = policies;
         this.authorities = authorities;
         this.clock = clock;
+        this.wildcard = new WildcardTarget(state, policies);
     }
 
     List<Endpoint> endpoints() {
         Access read = Access.org("routes:read");
         Access write = Access.org("routes:write");
+        Access admin = Access.operator("cluster:admin");
         return List.of(
                 Endpoint.list("certificates.list", PATH, read, Set.of("hostname"), this::list),
                 Endpoint.get("certificates.get", ITEM, read, this::get),
@@ -89,6 +103,28 @@ final class CertificateHandlers {
                 Endpoint.post("certificates.renew", ITEM + "/renew", write, call -> renew(call, false))
                         .audited(),
                 Endpoint.post("certificates.manage", ITEM + "/manage", write, call -> renew(call, true))
+                        .audited(),
+                Endpoint.get("wildcard_certificate.get", WILDCARD, Access.operator("cluster:read"), _ -> getWildcard()),
+                Endpoint.put(
+                                "wildcard_certificate.upload",
+                                WILDCARD,
+                                admin,
+                                call -> upload(call, draft -> wildcard.orCreated(draft, call, false)))
+                        .audited()
+                        .withMaxBody(MAX_UPLOAD_BYTES),
+                Endpoint.post(
+                                "wildcard_certificate.manage",
+                                WILDCARD + "/manage",
+                                admin,
+                                call -> renew(call, true, draft -> wildcard.orCreated(draft, call, true)))
+                        .audited(),
+                Endpoint.post(
+                                "wildcard_certificate.renew",
+                                WILDCARD + "/renew",
+                                admin,
+                                call -> renew(call, false, wildcard::existing))
+                        .audited(),
+                Endpoint.delete("wildcard_certificate.delete", WILDCARD, admin, this::deleteWildcard)
                         .audited(),
                 Endpoint.get(
                         "certificates.ca",
@@ -127,9 +163,35 @@ final class CertificateHandlers {
                         .orElseThrow(() -> noRoute(hostname)));
     }
 
+    private Reply getWildcard() {
+        Issuer.Policy policy = policies.get();
+        Optional<Response> certificate =
+                state.read(handle -> Certificate.clusterWide(handle).map(found -> response(handle, found, policy)));
+        return Reply.ok(
+                RecordJson.write(new WildcardResponse(wildcard.appDomain().orElse(null), certificate.orElse(null))));
+    }
+
+    private Reply deleteWildcard(Call call) {
+        return mutations.run(
+                call,
+                draft -> state.read(Certificate::clusterWide).ifPresent(certificate -> {
+                    draft.target(certificate.key(), certificate.row().resourceVersion())
+                            .id("certificate", certificate.id())
+                            .change(Change.delete("certificate", certificate.id(), certificate.hostname()));
+                    vault.retain(draft, state, certificate);
+                    CertificateVault.delete(draft, certificate);
+                    Audit.allowed(draft, call, call.endpoint().operation(), certificate.id());
+                }),
+                this::read);
+    }
+
     private Reply upload(Call call) {
         Env env = env(call);
         requireAdminIfProtected(call, env, "uploading a certificate");
+        return upload(call, draft -> target(draft, call, env));
+    }
+
+    private Reply upload(Call call, Function<Draft, Certificate> target) {
         Upload body = call.body(Upload.class);
         new Checks()
                 .required("/certificate", body.certificate())
@@ -138,7 +200,7 @@ final class CertificateHandlers {
         return mutations.run(
                 call,
                 draft -> {
-                    Certificate certificate = target(draft, call, env);
+                    Certificate certificate = target.apply(draft);
                     Identity identity = UploadedCertificate.check(
                             certificate.hostname(),
                             Objects.requireNonNull(body.certificate()),
@@ -158,13 +220,17 @@ final class CertificateHandlers {
         if (manage) {
             requireAdminIfProtected(call, env, "replacing an uploaded certificate");
         }
+        return renew(call, manage, draft -> target(draft, call, env));
+    }
+
+    private Reply renew(Call call, boolean manage, Function<Draft, Certificate> target) {
         return mutations.run(
                 call,
                 draft -> {
-                    Certificate certificate = target(draft, call, env);
+                    Certificate certificate = target.apply(draft);
                     if (draft.decided(
                             CertificateDecider.renew(
-                                    certificate, policies.get().issuer(certificate.hostname()), manage, draft.now()),
+                                    certificate, policies.get().issuer(certificate), manage, draft.now()),
                             certificate::encode)) {
                         changed(draft, call, certificate, manage ? "managed automatically" : "renewal requested");
                     }
@@ -226,12 +292,14 @@ final class CertificateHandlers {
     }
 
     private ObjectNode json(Handle handle, Certificate certificate, Issuer.Policy policy) {
-        CertificateStatus status = CertificateStatus.of(
-                certificate,
-                policy.issuer(certificate.hostname()),
-                EdgeDelivery.recipients(handle, certificate),
-                clock.instant());
-        return certificate.row().json().setAll(RecordJson.write(status));
+        return RecordJson.write(response(handle, certificate, policy));
+    }
+
+    private Response response(Handle handle, Certificate certificate, Issuer.Policy policy) {
+        return new Response(
+                certificate.row(),
+                CertificateStatus.of(
+                        certificate, policy, EdgeDelivery.recipients(handle, certificate), clock.instant()));
     }
 
     private Env env(Call call) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Computes when a certificate is requested next. Pure. */
 final class CertificatePlanner {
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration MAX_WARNING = Duration.ofDays(14);
 
     private CertificatePlanner() {}
 
@@ -22,7 +23,7 @@ final class CertificatePlanner {
             return Optional.empty();
         }
         return switch (issuer) {
-            case Issuer.None _ -> Optional.empty();
+            case Issuer.None _, Issuer.Covered _ -> Optional.empty();
             case Issuer.ClusterCa(String fingerprint) -> Optional.of(wantedAt(state, fingerprint));
             case Issuer.Acme acme ->
                 Optional.of(latest(
@@ -61,6 +62,12 @@ final class CertificatePlanner {
             case RATE_LIMITED -> retryAfter == null ? HOUR : Duration.ofMinutes(1);
         };
         return latest(now.plus(backoff), retryAfter == null ? now : retryAfter).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** A certificate may be short-lived, so the warning starts only well after its renewal was due. */
+    static boolean expiresSoon(Instant start, Instant end, Instant now) {
+        Duration sixth = Duration.between(start, end).dividedBy(6);
+        return now.plus(sixth.compareTo(MAX_WARNING) < 0 ? sixth : MAX_WARNING).isAfter(end);
     }
 
     private static Instant wantedAt(CertificateState state, String origin) {

@@ -52,22 +52,29 @@ final class CertificateProjection implements Projection {
     public void apply(StoredEvent stored, Handle tx) {
         CertificateEvent event = CertificateEvent.CODEC.parse(stored);
         if (event instanceof CertificateEvent.Created(String hostname)) {
-            TABLE.insert(
-                    tx,
-                    stored,
-                    Map.of(
-                            "hostname",
-                            hostname,
-                            "state",
-                            text(CertificateState.NEW),
-                            "revision",
-                            0L,
-                            "first_revision",
-                            0L));
-            return;
+            insert(tx, stored, hostname, 0);
+        } else if (event instanceof CertificateEvent.WildcardCreated(String hostname)) {
+            // Edges start to serve its DNS zone.
+            insert(tx, stored, hostname, stored.eventId());
+        } else {
+            Certificate.find(tx, stored.aggregate().id())
+                    .ifPresent(before -> TABLE.update(tx, stored, columns(before, event, stored)));
         }
-        Certificate.find(tx, stored.aggregate().id())
-                .ifPresent(before -> TABLE.update(tx, stored, columns(before, event, stored)));
+    }
+
+    private static void insert(Handle tx, StoredEvent stored, String hostname, long revision) {
+        TABLE.insert(
+                tx,
+                stored,
+                Map.of(
+                        "hostname",
+                        hostname,
+                        "state",
+                        text(CertificateState.NEW),
+                        "revision",
+                        revision,
+                        "first_revision",
+                        0L));
     }
 
     private static Map<String, Object> columns(Certificate before, CertificateEvent event, StoredEvent stored) {

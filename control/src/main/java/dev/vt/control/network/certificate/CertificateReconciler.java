@@ -12,9 +12,9 @@ import dev.vt.control.network.certificate.CertificateEvent.Issued;
 import dev.vt.control.network.certificate.CertificateEvent.Source;
 import dev.vt.control.network.route.Route;
 import dev.vt.control.network.route.Routes;
-import dev.vt.eventlog.Precondition;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains one certificate for each hostname with an HTTP route, and issues those of local names. It makes no network
- * calls.
+ * Maintains one certificate for each hostname with an HTTP route, issues those of local names, and withdraws those that the
+ * cluster's wildcard replaces. It makes no network calls.
  */
 final class CertificateReconciler implements Reconciler {
     private record Name(@Nullable String orgId, @Nullable String hostname) {}
@@ -88,14 +88,15 @@ final class CertificateReconciler implements Reconciler {
         List<SystemMutations.Outcome> outcomes = new ArrayList<>();
         for (Certificate certificate : existing) {
             List<Route> routes = wanted.remove(new Name(certificate.row().orgId(), certificate.hostname()));
-            if (routes == null || !isUsedByItsEnv(certificate, routes)) {
+            Issuer issuer = policy.issuer(certificate);
+            if (!certificate.isClusterWide() && (routes == null || !isUsedByItsEnv(certificate, routes))) {
                 outcomes.add(change(certificate, this::deleteOrTransfer));
-            } else if (Issuer.Policy.isLocal(certificate.hostname())) {
-                Issuer issuer = policy.issuer(certificate.hostname());
-                if (CertificatePlanner.isDue(certificate.state(), issuer, clock.instant())
-                        || isForbidden(certificate, issuer)) {
-                    outcomes.add(change(certificate, (draft, fresh) -> issueOrWithdraw(draft, fresh, issuer)));
-                }
+            } else if (isSignable(certificate, issuer, clock.instant()) || isUnwanted(certificate, issuer)) {
+                // The wildcard can have changed since the policy was read.
+                outcomes.add(change(
+                        certificate,
+                        (draft, fresh) ->
+                                issueOrWithdraw(draft, fresh, policies.get().issuer(fresh))));
             }
         }
         wanted.values()
@@ -131,9 +132,7 @@ final class CertificateReconciler implements Reconciler {
         if (isUsedByItsEnv(certificate, routes)) {
             return;
         }
-        certificate.append(draft, new CertificateEvent.Deleted());
-        draft.require(new Precondition.ReleaseAll(certificate.key()));
-        CertificateVault.shred(draft, certificate);
+        CertificateVault.delete(draft, certificate);
         if (routes.isEmpty() || hasSuccessor(certificate)) {
             vault.retain(draft, state, certificate);
         } else {
@@ -150,10 +149,11 @@ final class CertificateReconciler implements Reconciler {
     }
 
     private void issueOrWithdraw(Draft draft, Certificate certificate, Issuer issuer) {
-        if (isForbidden(certificate, issuer)) {
+        if (isUnwanted(certificate, issuer)) {
+            vault.retain(draft, state, certificate);
             certificate.append(draft, new CertificateEvent.Withdrawn());
             CertificateVault.shred(draft, certificate);
-        } else if (CertificatePlanner.isDue(certificate.state(), issuer, draft.now())) {
+        } else if (isSignable(certificate, issuer, draft.now())) {
             CertificateAuthority ca = authorities.get().issuer();
             vault.store(
                     draft,
@@ -164,9 +164,16 @@ final class CertificateReconciler implements Reconciler {
         }
     }
 
-    /** Whether a server has taken the name since the cluster's CA signed for it. */
-    private static boolean isForbidden(Certificate certificate, Issuer issuer) {
+    private static boolean isSignable(Certificate certificate, Issuer issuer, Instant now) {
+        return issuer instanceof Issuer.ClusterCa && CertificatePlanner.isDue(certificate.state(), issuer, now);
+    }
+
+    /** Whether the cluster's wildcard replaces a managed certificate, or a server has taken a name that the cluster's CA signed for. */
+    private static boolean isUnwanted(Certificate certificate, Issuer issuer) {
         Issued current = certificate.state().current();
-        return issuer instanceof Issuer.None && current != null && current.source() == Source.CLUSTER_CA;
+        return current != null
+                && certificate.state().managed()
+                && (issuer instanceof Issuer.Covered
+                        || (issuer instanceof Issuer.None && current.source() == Source.CLUSTER_CA));
     }
 }

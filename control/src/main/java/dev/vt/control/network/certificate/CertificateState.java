@@ -79,7 +79,7 @@ record CertificateState(
     /** Applies an event. Pure. */
     CertificateState evolve(CertificateEvent event, Instant at) {
         return switch (event) {
-            case CertificateEvent.Created _ -> NEW;
+            case CertificateEvent.Created _, CertificateEvent.WildcardCreated _ -> NEW;
             case Issued issued ->
                 new CertificateState(
                         issued.source() != Source.UPLOADED,

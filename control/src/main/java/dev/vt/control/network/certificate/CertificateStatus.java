@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextAttemptAt of the renewal or retry; null if there is none, or it is in progress
  * @param edges how many active edges serve HTTP
  * @param edgesCurrent how many of them serve the current certificate
+ * @param coveredBy the name of the cluster's wildcard certificate, if that is the one described here
  */
 record CertificateStatus(
         String hostname,
@@ -39,7 +40,8 @@ record CertificateStatus(
         @Nullable String detail,
         DnsAdvice dns,
         int edges,
-        int edgesCurrent) {
+        int edgesCurrent,
+        @Nullable String coveredBy) {
     private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
     enum State {
@@ -63,14 +65,19 @@ record CertificateStatus(
             @Nullable String detail) {}
 
     /** Pure. */
-    static CertificateStatus of(Certificate certificate, Issuer issuer, List<Recipient> recipients, Instant now) {
+    static CertificateStatus of(
+            Certificate certificate, Issuer.Policy policy, List<Recipient> recipients, Instant now) {
         CertificateState state = certificate.state();
-        Issued current = state.current();
-        DnsChecked dns = state.dns();
-        Verdict verdict = state.managed() ? managed(certificate, issuer, recipients, now) : uploaded(certificate, now);
+        Issuer issuer = policy.issuer(certificate);
+        Certificate served = policy.served(certificate);
+        boolean covered = !served.id().equals(certificate.id());
+        Issued current = served.state().current();
+        Verdict verdict = covered
+                ? new Verdict(State.VALID, null, null)
+                : state.managed() ? managed(certificate, issuer, recipients, now) : uploaded(certificate, now);
         return new CertificateStatus(
                 certificate.hostname(),
-                current != null && !state.validAt(now) ? State.EXPIRED : verdict.state(),
+                current != null && !served.state().validAt(now) ? State.EXPIRED : verdict.state(),
                 state.managed(),
                 current == null ? expectedSource(issuer) : current.source(),
                 current == null ? null : current.issuer(),
@@ -83,16 +90,27 @@ record CertificateStatus(
                         .orElse(null),
                 verdict.reasonCode(),
                 verdict.detail(),
-                DnsAdvice.of(
-                        certificate.hostname(),
-                        dns == null ? null : dns.addresses(),
-                        EdgeDelivery.addresses(recipients)),
+                dns(certificate, policy, recipients),
                 recipients.size(),
                 current == null
                         ? 0
                         : (int) recipients.stream()
-                                .filter(each -> each.has(certificate.revision()))
-                                .count());
+                                .filter(each -> each.has(Math.max(certificate.revision(), served.revision())))
+                                .count(),
+                covered ? served.hostname() : null);
+    }
+
+    private static DnsAdvice dns(Certificate certificate, Issuer.Policy policy, List<Recipient> recipients) {
+        if (certificate.isClusterWide()) {
+            return policy.checksDns(certificate)
+                    ? new Delegation(certificate).advice()
+                    : new DnsAdvice(DnsAdvice.Status.UNCHECKED, List.of(), null);
+        }
+        DnsChecked checked = certificate.state().dns();
+        return DnsAdvice.of(
+                certificate.hostname(),
+                checked == null ? null : checked.addresses(),
+                EdgeDelivery.addresses(recipients));
     }
 
     private static Verdict managed(Certificate certificate, Issuer issuer, List<Recipient> recipients, Instant now) {
@@ -101,6 +119,10 @@ record CertificateStatus(
         State working = valid ? State.RENEWING : State.PENDING;
         if (issuer instanceof Issuer.None(String reasonCode, String detail)) {
             return new Verdict(failed, reasonCode, detail);
+        }
+        if (issuer instanceof Issuer.Covered) {
+            // The reconciler is about to withdraw the hostname's own certificate.
+            return new Verdict(working, null, null);
         }
         AttemptFailed last = certificate.state().attempts().last();
         if (!CertificatePlanner.isDue(certificate.state(), issuer, now)) {
@@ -119,7 +141,11 @@ record CertificateStatus(
         }
         if (issuer instanceof Issuer.Acme && recipients.stream().noneMatch(Recipient::bound)) {
             return new Verdict(
-                    working, "no_edge", "waiting for an edge that serves the route; see vt routes endpoints list");
+                    working,
+                    "no_edge",
+                    certificate.isClusterWide()
+                            ? "waiting for an active edge; see vt edges list"
+                            : "waiting for an edge that serves the route; see vt routes endpoints list");
         }
         return new Verdict(working, null, last == null ? null : "trying again after: " + last.detail());
     }
@@ -133,15 +159,15 @@ record CertificateStatus(
                 "upload_needed",
                 "the uploaded certificate "
                         + (certificate.state().validAt(now) ? "expires within 14 days" : "has expired")
-                        + " and is not renewed automatically; upload a new one, or run vt certs manage "
-                        + certificate.hostname());
+                        + " and is not renewed automatically; upload a new one, or run "
+                        + certificate.manageCommand());
     }
 
     private static @Nullable Source expectedSource(Issuer issuer) {
         return switch (issuer) {
             case Issuer.Acme _ -> Source.ACME;
             case Issuer.ClusterCa _ -> Source.CLUSTER_CA;
-            case Issuer.None _ -> null;
+            case Issuer.None _, Issuer.Covered _ -> null;
         };
     }
 

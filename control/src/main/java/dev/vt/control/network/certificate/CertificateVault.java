@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
@@ -113,8 +114,8 @@ final class CertificateVault {
     }
 
     private static String retainedId(Certificate certificate, String directory) {
-        return "retained/" + certificate.row().orgId() + "/" + Issuer.directoryId(directory) + "/"
-                + certificate.hostname();
+        return "retained/" + Objects.requireNonNullElse(certificate.row().orgId(), "cluster") + "/"
+                + Issuer.directoryId(directory) + "/" + certificate.hostname();
     }
 
     /** Of an ACME certificate, whose key is always EC. Empty if the record is missing or damaged. */
@@ -140,6 +141,13 @@ final class CertificateVault {
 
     private static String chainPem(Identity identity) {
         return identity.chain().stream().map(CertificateAuthority::pem).collect(Collectors.joining());
+    }
+
+    /** Adds the deletion of a certificate and its key to a draft. */
+    static void delete(Draft draft, Certificate certificate) {
+        certificate.append(draft, new CertificateEvent.Deleted());
+        draft.require(new Precondition.ReleaseAll(certificate.key()));
+        shred(draft, certificate);
     }
 
     static void shred(Draft draft, Certificate certificate) {

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Looks up the addresses of hostnames and records what changed: every 15 s for a name without a valid certificate, with a failed renewal or with a change in the last hour, otherwise every 10 minutes.
+ * Looks up the addresses of hostnames, and the delegation of the cluster's wildcard, and records what changed: every 15 s for a name without a valid certificate, with a failed renewal or with a change in the last hour, otherwise every 10 minutes.
  */
 final class DnsMonitor implements Reconciler {
     private static final int MAX_LOOKUPS = 20;
@@ -83,7 +84,7 @@ final class DnsMonitor implements Reconciler {
         DnsResolver resolver = server.isEmpty() ? DnsResolver.ofSystem() : DnsResolver.ofServer(server);
         try (ExecutorService lookups = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<SystemMutations.Outcome>> running = all.stream()
-                    .filter(each -> policy.checksDns(each.hostname()) && isDue(each, now))
+                    .filter(each -> policy.checksDns(each) && isDue(each, policy, now))
                     .sorted(Comparator.comparing(this::lastChecked))
                     .limit(MAX_LOOKUPS)
                     .map(each -> CompletableFuture.supplyAsync(() -> check(each, resolver, now), lookups))
@@ -98,9 +99,10 @@ final class DnsMonitor implements Reconciler {
         return checked.getOrDefault(certificate.id(), Instant.EPOCH);
     }
 
-    private boolean isDue(Certificate certificate, Instant now) {
-        boolean urgent = !certificate.state().validAt(now)
-                || certificate.state().attempts().last() != null
+    private boolean isDue(Certificate certificate, Issuer.Policy policy, Instant now) {
+        CertificateState served = policy.served(certificate).state();
+        boolean urgent = !served.validAt(now)
+                || (certificate.state().validAt(now) && served.attempts().last() != null)
                 || now.isBefore(certificate.row().updatedAt().plus(RECENT));
         Instant last = lastChecked(certificate);
         return !now.isBefore(last.plus(urgent ? URGENT : ROUTINE)) || wasIssuedSince(certificate, last);
@@ -113,6 +115,28 @@ final class DnsMonitor implements Reconciler {
 
     private SystemMutations.Outcome check(Certificate certificate, DnsResolver resolver, Instant now) {
         checked.put(certificate.id(), now);
+        Optional<DnsChecked> result = certificate.isClusterWide()
+                ? Optional.of(checkDelegation(new Delegation(certificate), resolver))
+                : checkAddresses(certificate, resolver);
+        if (result.isEmpty() || !isNews(certificate, result.get(), now)) {
+            return new SystemMutations.Outcome.Unchanged();
+        }
+        return system.asSystem(
+                name(),
+                draft -> state.read(handle -> Certificate.find(handle, certificate.id()))
+                        .ifPresent(fresh -> fresh.append(draft, result.get())));
+    }
+
+    private static DnsChecked checkDelegation(Delegation delegation, DnsResolver resolver) {
+        try {
+            return new DnsChecked(List.of(), resolver.texts(delegation.name()).contains(delegation.marker()));
+        } catch (DnsLookupException unanswered) {
+            // This is how a resolver reports that the name is delegated and no edge answers.
+            return new DnsChecked(List.of(), false);
+        }
+    }
+
+    private Optional<DnsChecked> checkAddresses(Certificate certificate, DnsResolver resolver) {
         List<String> found;
         try {
             found = resolver.addresses(certificate.hostname()).stream()
@@ -121,18 +145,11 @@ final class DnsMonitor implements Reconciler {
                     .toList();
         } catch (DnsLookupException unanswered) {
             // The last result stays; without one the certificate shows that DNS is unchecked.
-            return new SystemMutations.Outcome.Unchanged();
+            return Optional.empty();
         }
         List<String> edges = EdgeDelivery.addresses(state.read(handle -> EdgeDelivery.recipients(handle, certificate)));
-        DnsChecked result = new DnsChecked(
-                found, DnsAdvice.of(certificate.hostname(), found, edges).allowsValidation());
-        if (!isNews(certificate, result, now)) {
-            return new SystemMutations.Outcome.Unchanged();
-        }
-        return system.asSystem(
-                name(),
-                draft -> state.read(handle -> Certificate.find(handle, certificate.id()))
-                        .ifPresent(fresh -> fresh.append(draft, result)));
+        return Optional.of(new DnsChecked(
+                found, DnsAdvice.of(certificate.hostname(), found, edges).allowsValidation()));
     }
 
     private boolean isNews(Certificate certificate, DnsChecked result, Instant now) {

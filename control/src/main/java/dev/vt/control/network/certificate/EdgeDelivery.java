@@ -1,5 +1,6 @@
 package dev.vt.control.network.certificate;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.crypto.masterkey.SealBrokenException;
@@ -13,11 +14,13 @@ import dev.vt.eventlog.SideOperation;
 import dev.vt.eventlog.SideRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +37,7 @@ public final class EdgeDelivery implements Sources.Certificates {
      * An active edge that serves HTTP, seen from one hostname.
      *
      * @param acknowledged the revision of certificates that it serves
-     * @param routed whether it has reported on a route of the hostname
+     * @param routed whether it has reported on a route of the hostname; the cluster's wildcard needs none
      * @param bound whether it listens for such a route
      */
     record Recipient(Edge edge, long acknowledged, boolean routed, boolean bound) {
@@ -74,7 +77,11 @@ public final class EdgeDelivery implements Sources.Certificates {
             // A hostname that just moved to another org briefly has two rows; the newer one wins.
             Map<String, EdgeCertificates.Certificate> certificates = new TreeMap<>();
             List<EdgeCertificates.Challenge> challenges = new ArrayList<>();
-            for (Certificate certificate : Certificate.all(handle)) {
+            List<EdgeCertificates.Zone> zones = new ArrayList<>();
+            List<Certificate> all = new ArrayList<>(Certificate.all(handle));
+            // The cluster's wildcard wins over that of a route from before the domain became the app domain.
+            all.sort(Comparator.comparing(Certificate::isClusterWide));
+            for (Certificate certificate : all) {
                 byte[] content = sealed.get(certificate.id());
                 try {
                     if (content != null) {
@@ -88,13 +95,20 @@ public final class EdgeDelivery implements Sources.Certificates {
                 }
                 CertificateEvent.ChallengePublished challenge =
                         certificate.state().challenge();
-                if (challenge != null) {
+                if (certificate.isClusterWide()) {
+                    if (certificate.state().managed() && !Issuer.Policy.isLocal(certificate.hostname())) {
+                        zones.add(new Delegation(certificate)
+                                .zone(Edges.serving(handle).stream()
+                                        .flatMap(EdgeDelivery::addresses)
+                                        .toList()));
+                    }
+                } else if (challenge != null) {
                     challenges.add(new EdgeCertificates.Challenge(
                             certificate.hostname(), challenge.token(), challenge.keyAuthorization()));
                 }
             }
             return new EdgeCertificates(
-                    Math.max(head, revision(handle)), List.copyOf(certificates.values()), challenges);
+                    Math.max(head, revision(handle)), List.copyOf(certificates.values()), challenges, zones);
         });
     }
 
@@ -131,7 +145,10 @@ public final class EdgeDelivery implements Sources.Certificates {
                         .filter(report -> report.edgeId().equals(edge.id()))
                         .map(Edges.RouteOnEdge::status)
                         .toList();
-                recipients.add(new Recipient(edge, revision, !statuses.isEmpty(), statuses.contains("bound")));
+                recipients.add(
+                        certificate.isClusterWide()
+                                ? new Recipient(edge, revision, true, true)
+                                : new Recipient(edge, revision, !statuses.isEmpty(), statuses.contains("bound")));
             }
         }
         return recipients;
@@ -139,10 +156,14 @@ public final class EdgeDelivery implements Sources.Certificates {
 
     /** The addresses that the hostname's DNS records should have. */
     static List<String> addresses(List<Recipient> recipients) {
-        List<String> addresses = new ArrayList<>();
-        recipients.forEach(
-                recipient -> recipient.edge().addresses().forEach(address -> addresses.add(address.asText())));
-        return addresses;
+        return recipients.stream()
+                .map(Recipient::edge)
+                .flatMap(EdgeDelivery::addresses)
+                .toList();
+    }
+
+    private static Stream<String> addresses(Edge edge) {
+        return edge.addresses().valueStream().map(JsonNode::asText);
     }
 
     private static long number(byte[] content) {

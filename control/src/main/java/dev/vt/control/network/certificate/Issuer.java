@@ -6,11 +6,15 @@ import dev.vt.kernel.Hostname;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The source of a hostname's managed certificate. */
 sealed interface Issuer {
     /** @param fingerprint of the CA that currently signs; it changes when the CA is rotated */
     record ClusterCa(String fingerprint) implements Issuer {}
+
+    /** The hostname needs no certificate of its own, because the cluster has one for this wildcard. */
+    record Covered(String wildcard) implements Issuer {}
 
     record Acme(String hostname, AcmeLimits limits) implements Issuer {
         AcmeSection config() {
@@ -46,8 +50,14 @@ sealed interface Issuer {
      *
      * @param development whether this server runs with {@code --dev}
      * @param serverNames the names under which clients and machines reach the servers, in lower case
+     * @param wildcard null unless the cluster has a valid wildcard certificate
      */
-    record Policy(AcmeLimits limits, boolean development, String caFingerprint, Set<String> serverNames) {
+    record Policy(
+            AcmeLimits limits,
+            boolean development,
+            String caFingerprint,
+            Set<String> serverNames,
+            @Nullable ValidWildcard wildcard) {
         private static final List<String> LOCAL = List.of("localhost", "local", "internal", "home.arpa");
 
         /** Reserved by RFC 2606, or by convention: no public CA issues for them. */
@@ -62,22 +72,47 @@ sealed interface Issuer {
             return limits.config();
         }
 
+        Issuer issuer(Certificate certificate) {
+            return certificate.isClusterWide()
+                    ? ownIssuer(
+                            certificate.hostname(),
+                            "upload a certificate: vt certs wildcard upload --cert FILE --key FILE")
+                    : issuer(certificate.hostname());
+        }
+
+        /** Returns the issuer for the hostname of a route or of the API. */
         Issuer issuer(String hostname) {
-            boolean wildcard = Hostname.isWildcard(hostname);
-            String upload = "upload a certificate: vt certs upload " + (wildcard ? "'" + hostname + "'" : hostname)
+            return wildcard != null && wildcard.covers(hostname) && !wildcard.expiresSoon()
+                    ? new Covered(wildcard.certificate().hostname())
+                    : ownIssuer(hostname);
+        }
+
+        /** Returns the certificate that edges serve for a hostname: the cluster's wildcard, or else its own. */
+        Certificate served(Certificate own) {
+            return wildcard != null && own.state().current() == null && wildcard.covers(own.hostname())
+                    ? wildcard.certificate()
+                    : own;
+        }
+
+        private Issuer ownIssuer(String hostname) {
+            boolean isWildcard = Hostname.isWildcard(hostname);
+            String upload = "upload a certificate: vt certs upload " + (isWildcard ? "'" + hostname + "'" : hostname)
                     + " --cert FILE --key FILE";
+            return isWildcard && !isLocal(hostname)
+                    ? new None("wildcard", "vt orders a wildcard certificate only for the app domain; " + upload)
+                    : ownIssuer(hostname, upload);
+        }
+
+        /** @param upload the advice if there is no issuer */
+        private Issuer ownIssuer(String hostname, String upload) {
             if (isLocal(hostname)) {
                 // Everything that trusts the cluster's CA would accept this certificate as the server's.
                 return serverNames.stream().anyMatch(name -> UploadedCertificate.covers(hostname, name))
                         ? new None(
                                 "server_name",
-                                hostname + " is a name of the cluster's servers; choose another hostname for the route")
+                                hostname + (Hostname.isWildcard(hostname) ? " covers" : " is")
+                                        + " a name of the cluster's servers; choose another hostname")
                         : new ClusterCa(caFingerprint);
-            }
-            if (wildcard) {
-                return new None(
-                        "wildcard",
-                        "a wildcard certificate needs a DNS challenge, which vt does not answer; " + upload);
             }
             if (isIsolated()) {
                 return new None(
@@ -95,10 +130,14 @@ sealed interface Issuer {
         }
 
         /** Whether the DNS records of a hostname are looked up. */
-        boolean checksDns(String hostname) {
+        boolean checksDns(Certificate certificate) {
+            if (certificate.isClusterWide()) {
+                return certificate.state().managed() && issuer(certificate) instanceof Acme;
+            }
+            String hostname = certificate.hostname();
             return !isLocal(hostname)
                     && !Hostname.isWildcard(hostname)
-                    && (!acme().dnsServer().isEmpty() || issuer(hostname) instanceof Acme);
+                    && (!acme().dnsServer().isEmpty() || ownIssuer(hostname) instanceof Acme);
         }
 
         static boolean isLocal(String hostname) {

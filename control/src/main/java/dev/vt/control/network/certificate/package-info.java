@@ -14,6 +14,10 @@
  * <p>{@link dev.vt.control.network.certificate.AcmeLimits} keeps orders within the CA's weekly limits, and an ACME
  * certificate outlives its route so that the hostname can return without an order (ADR 197).
  *
+ * <p>The cluster can also own one wildcard certificate for its app domain, uploaded or ordered by DNS-01 through a {@link
+ * dev.vt.control.network.certificate.Delegation}. While it is valid, the managed certificates of the names below it stay empty, and edges
+ * serve the wildcard instead (ADR 207).
+ *
  * <p>Invariants: private keys are side records under the master key, and in no event, log or API response. A challenge
  * is published by an event, and validation starts after the edges have acknowledged it. A development server
  * never contacts the default ACME directory.

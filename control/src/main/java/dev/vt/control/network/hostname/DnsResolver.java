@@ -40,7 +40,12 @@ public final class DnsResolver {
         return new DnsResolver("dns://" + address);
     }
 
-    List<String> texts(String name) {
+    /**
+     * The TXT records of a name.
+     *
+     * @throws DnsLookupException if the name server does not answer
+     */
+    public List<String> texts(String name) {
         return records(name, TXT);
     }
 

@@ -1,13 +1,16 @@
 package dev.vt.control.transport.machineapi;
 
+import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.api.proto.EdgeHello;
 import dev.vt.kernel.Hostname;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Selects the routes that an edge of an older version can serve. Pure. */
+/** Selects the routes and certificates that an edge of an older version can serve. Pure. */
 final class EdgeRoutes {
     private EdgeRoutes() {}
 
@@ -31,5 +34,32 @@ final class EdgeRoutes {
                     .toList();
         }
         return routes;
+    }
+
+    /** Returns the hostnames that need an entry of their own, because the edge does not look up wildcard certificates. */
+    static Set<String> needingExactCertificates(EdgeHello edge, List<EdgeTable.Route> routes) {
+        return edge.getTakesHttpOptions()
+                ? Set.of()
+                : routes.stream()
+                        .filter(route -> route.kind().equals(EdgeTable.Route.HTTP))
+                        .map(EdgeTable.Route::hostname)
+                        .collect(Collectors.toSet());
+    }
+
+    /** @param exact from {@link #needingExactCertificates} */
+    static EdgeCertificates understoodBy(EdgeHello edge, EdgeCertificates all, Set<String> exact) {
+        if (edge.getTakesHttpOptions()) {
+            return all;
+        }
+        Map<String, EdgeCertificates.Certificate> byName = new TreeMap<>();
+        all.certificates().forEach(certificate -> byName.put(certificate.hostname(), certificate));
+        for (String hostname : exact) {
+            EdgeCertificates.Certificate wildcard = byName.get(Hostname.wildcardOf(hostname));
+            if (wildcard != null) {
+                byName.putIfAbsent(
+                        hostname, new EdgeCertificates.Certificate(hostname, wildcard.chainPem(), wildcard.keyPem()));
+            }
+        }
+        return new EdgeCertificates(all.revision(), List.copyOf(byName.values()), all.challenges());
     }
 }

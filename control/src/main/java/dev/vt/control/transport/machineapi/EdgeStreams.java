@@ -259,7 +259,7 @@ final class EdgeStreams {
     /** Builds the messages of one stream. Used only by its sender's thread. */
     private final class Updates implements Supplier<Optional<ToEdge>> {
         /** @param serves false for a withdrawn edge, which receives no keys */
-        private record CertificateVersion(long revision, boolean serves) {}
+        private record CertificateVersion(long revision, boolean serves, Set<String> exactNames) {}
 
         private final String edgeId;
         private final EdgeHello hello;
@@ -282,11 +282,16 @@ final class EdgeStreams {
             }
             boolean first = sent == null;
             Optional<ToEdge> update = first ? table() : certificates();
+            boolean more = update.isPresent();
             if (update.isEmpty()) {
-                return table();
+                update = table();
+                // The certificates of an older edge depend on its table.
+                more = update.isPresent() && !hello.getTakesHttpOptions();
             }
-            Optional.ofNullable(streams.get(edgeId))
-                    .ifPresent(link -> link.sender().snapshotNow());
+            if (more) {
+                Optional.ofNullable(streams.get(edgeId))
+                        .ifPresent(link -> link.sender().snapshotNow());
+            }
             return update;
         }
 
@@ -294,13 +299,16 @@ final class EdgeStreams {
             boolean serves = edges.find(edgeId)
                     .filter(edge -> edge.serves() || edge.isDraining())
                     .isPresent();
-            CertificateVersion version = new CertificateVersion(certificates.revision(), serves);
+            Set<String> exactNames =
+                    EdgeRoutes.needingExactCertificates(hello, sent == null ? List.of() : sent.routes());
+            CertificateVersion version = new CertificateVersion(certificates.revision(), serves, exactNames);
             if (version.equals(sentCertificates)) {
                 return Optional.empty();
             }
             try {
-                EdgeCertificates document =
-                        serves ? certificates.current() : new EdgeCertificates(state.head(), List.of(), List.of());
+                EdgeCertificates document = serves
+                        ? EdgeRoutes.understoodBy(hello, certificates.current(), exactNames)
+                        : new EdgeCertificates(state.head(), List.of(), List.of());
                 sentCertificates = version;
                 return Optional.of(ToEdge.newBuilder()
                         .setCertificatesJson(ByteString.copyFrom(Json.bytes(document)))

@@ -86,4 +86,11 @@ class AcmeLimitsTest {
     void theRegisteredDomainFollowsThePublicSuffixList(String hostname, String domain) {
         assertThat(AcmeLimits.registeredDomain(hostname)).isEqualTo(domain);
     }
+
+    @Test
+    void aWildcardCountsAgainstItsRegisteredDomain() {
+        assertThat(new AcmeLimits(new AcmeSection(AcmeSection.DEFAULT_DIRECTORY, "", "", "", 0), Map.of())
+                        .keys("*.apps.example.co.uk"))
+                .anyMatch(key -> key.endsWith("/domain/example.co.uk"));
+    }
 }

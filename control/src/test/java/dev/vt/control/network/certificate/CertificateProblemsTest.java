@@ -49,7 +49,8 @@ class CertificateProblemsTest {
                 null,
                 DnsAdvice.of("shop.example.com", null, List.of()),
                 1,
-                1);
+                1,
+                null);
 
         assertThat(CertificateProblems.of(Subject.CLUSTER, status, NOW)
                         .map(ActiveProblem::code)

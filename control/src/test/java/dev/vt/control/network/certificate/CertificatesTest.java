@@ -87,13 +87,17 @@ class CertificatesTest {
     }
 
     static void configure(TestServer server, String section, ObjectNode keys) {
+        configure(server, Json.object().set(section, keys));
+    }
+
+    static void configure(TestServer server, ObjectNode document) {
         long revision = server.operator()
                 .get("/v1/cluster/config")
                 .json()
                 .path("resource_version")
                 .asLong();
         ObjectNode body = Json.object();
-        body.putObject("document").set(section, keys);
+        body.set("document", document);
         TestReply reply = server.operator().ifMatch(revision).put("/v1/cluster/config", body);
         assertThat(reply.status()).as(reply.toString()).isEqualTo(200);
     }

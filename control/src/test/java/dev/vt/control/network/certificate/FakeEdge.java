@@ -12,6 +12,7 @@ import dev.vt.control.testing.TestMember;
 import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestStream;
 import dev.vt.kernel.Json;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,11 +26,17 @@ final class FakeEdge implements AutoCloseable {
     private final Thread follower;
     private final Duration lag;
     private volatile boolean closed;
+    private volatile @Nullable Pebble delegatedBy;
     private volatile EdgeTable table = new EdgeTable("", 0, List.of());
     private volatile @Nullable EdgeCertificates certificates;
 
     /** @param lag how long it takes to apply a challenge */
     FakeEdge(TestServer server, String name, boolean servesHttp, Duration lag) {
+        this(server, name, servesHttp, servesHttp, lag);
+    }
+
+    /** @param takesOptions false for an edge of a release without route options and wildcards */
+    FakeEdge(TestServer server, String name, boolean servesHttp, boolean takesOptions, Duration lag) {
         try (TestMember stranger = TestMember.stranger(server)) {
             member = stranger.as(stranger.enroll(
                     TestMember.request("edge", TestMember.token(server, "edge"), name, stranger.pair()).toBuilder()
@@ -44,7 +51,7 @@ final class FakeEdge implements AutoCloseable {
                 .setHello(EdgeHello.newBuilder()
                         .setEdgeId(member.id())
                         .setServesHttp(servesHttp)
-                        .setTakesHttpOptions(servesHttp))
+                        .setTakesHttpOptions(takesOptions))
                 .build());
         follower = Thread.ofVirtual().start(() -> {
             while (!closed) {
@@ -68,9 +75,33 @@ final class FakeEdge implements AutoCloseable {
                 LockSupport.parkNanos(lag.toNanos());
             }
             certificates = received;
+            publishZones();
             stream.send(FromEdge.newBuilder()
                     .setCertificatesApplied(CertificatesApplied.newBuilder().setRevision(received.revision()))
                     .build());
+        }
+    }
+
+    /** From now on, the edge's TXT records appear in the CA's name server. */
+    void delegateFrom(Pebble pebble) {
+        delegatedBy = pebble;
+        publishZones();
+    }
+
+    private void publishZones() {
+        Pebble pebble = delegatedBy;
+        EdgeCertificates current = certificates;
+        if (pebble == null || current == null) {
+            return;
+        }
+        try {
+            for (EdgeCertificates.Zone zone : current.zones()) {
+                for (String text : zone.texts()) {
+                    pebble.addText(zone.name(), text);
+                }
+            }
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 

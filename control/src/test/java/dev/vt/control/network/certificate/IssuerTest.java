@@ -13,10 +13,12 @@ class IssuerTest {
     private static final AcmeSection OWN = new AcmeSection("https://ca.test/dir", "", "", "", 0);
 
     private static String issuer(AcmeSection acme, boolean development, String hostname) {
-        return switch (new Issuer.Policy(new AcmeLimits(acme, Map.of()), development, "ab", Set.of("api.corp.internal"))
+        return switch (new Issuer.Policy(
+                        new AcmeLimits(acme, Map.of()), development, "ab", Set.of("api.corp.internal"), null)
                 .issuer(hostname)) {
             case Issuer.Acme _ -> "acme";
             case Issuer.ClusterCa _ -> "cluster";
+            case Issuer.Covered _ -> "covered";
             case Issuer.None none -> none.reasonCode();
         };
     }

@@ -14,8 +14,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Debian's Pebble, an ACME server for tests, with its DNS server; both on loopback only. */
 final class Pebble implements AutoCloseable {
@@ -24,6 +26,7 @@ final class Pebble implements AutoCloseable {
     private final int dnsPort = freePort();
     private final int dnsApiPort = freePort();
     private final List<Process> processes = new ArrayList<>();
+    private final Set<String> texts = new HashSet<>();
 
     /** @param httpPort where it asks for answers to challenges */
     Pebble(Path directory, int httpPort) throws IOException {
@@ -77,11 +80,23 @@ final class Pebble implements AutoCloseable {
     }
 
     void pointAtLoopback(String hostname) throws IOException, InterruptedException {
+        ObjectNode record = Json.object().put("host", hostname);
+        record.putArray("addresses").add("127.0.0.1");
+        addRecord("add-a", record);
+    }
+
+    /** Adds a value once, because repetitions would overflow a UDP response. */
+    synchronized void addText(String name, String value) throws IOException, InterruptedException {
+        if (texts.add(name + " " + value)) {
+            addRecord("set-txt", Json.object().put("host", name + ".").put("value", value));
+        }
+    }
+
+    private void addRecord(String operation, ObjectNode record) throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
             http.send(
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + dnsApiPort + "/add-a"))
-                            .POST(HttpRequest.BodyPublishers.ofString(
-                                    "{\"host\":\"" + hostname + "\",\"addresses\":[\"127.0.0.1\"]}"))
+                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + dnsApiPort + "/" + operation))
+                            .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(record)))
                             .build(),
                     HttpResponse.BodyHandlers.discarding());
         }

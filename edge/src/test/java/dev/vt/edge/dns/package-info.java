@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.edge.dns;
+
+import org.jspecify.annotations.NullMarked;
