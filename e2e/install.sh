@@ -21,7 +21,7 @@ domain=vt.example.test
 image=$domain:8440/main/hello:1
 roots=$home/services/pebble-root.pem
 max_commands=8
-all_steps=(nixos machines ports first second laptop console_cli app repeat upgrade reboot certificate edge remove archive servers password)
+all_steps=(nixos machines ports first second laptop console_cli app repeat upgrade reboot certificate wildcard edge remove archive servers password)
 
 # follow MACHINE BLOCK: runs a block of the manual. Only vt setup gets more flags: the test has its own CA, and no KVM.
 follow() {
@@ -81,7 +81,7 @@ step_nixos() {
     jq -r ".settings.$role | to_entries[] | \"\(.key) = \(.value | tojson)\"" "$work/nixos.json" > "$work/$role.toml"
     expect_exit 0 ./vt $role run --config "$work/$role.toml" --check-config
   done
-  jq -e '.failedAssertions == [] and .refusesPassword' "$work/nixos.json" >/dev/null || fail "the module's assertions are wrong"
+  jq -e '.failedAssertions == [] and .refusesPassword and .opensDns' "$work/nixos.json" >/dev/null || fail "the module's assertions are wrong"
 }
 
 step_machines() {
@@ -272,6 +272,36 @@ step_certificate() {
   as_user_on $first 'vt auth tokens create laptop --format ids' > "$work/token"
   give $laptop "$work/token"
   run 0 $laptop "vt login $domain --ca-file own.crt --token-file token && vt nodes list"
+}
+
+# txt_at MACHINE NAME: asks that machine's name server directly.
+txt_at() {
+  on $laptop node -e 'const dns = require("node:dns/promises"); dns.setServers([process.argv[1]]); dns.resolveTxt(process.argv[2]).then(console.log)' \
+    "192.0.2.$1" "$2"
+}
+
+# The edge must answer DNS under the restrictions of vt-edge.service, beside the agent's resolver. e2e/routes.sh tests the order itself.
+step_wildcard() {
+  run 0 $first 'sudo vt setup --wildcard'
+  expect_text "$work/out" "add the DNS record \"_acme-challenge.$domain NS ns.$domain\""
+  expect_within 60 prints 'cert_' txt_at $first "_acme-challenge.$domain"
+  run 0 $first 'sudo systemctl reload vt-edge'
+  expect_within 60 prints 'cert_' txt_at $first "_acme-challenge.$domain"
+
+  local name
+  for name in apex both; do
+    openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=$name -keyout "$home/$name.key" -out "$home/$name.crt" \
+      -addext "subjectAltName=DNS:$domain$([ $name = apex ] || echo ",DNS:*.$domain")" 2>/dev/null
+  done
+  give $first "$home"/{apex,both}.{key,crt}
+  run 2 $first "sudo vt setup --domain $domain --wildcard --tls-cert apex.crt --tls-key apex.key"
+  expect_text "$work/all" "not valid for \*.$domain"
+  run 0 $first "sudo vt setup --domain $domain --wildcard --tls-cert both.crt --tls-key both.key"
+  run 0 $first 'vt certs wildcard show'
+  expect_text "$work/out" 'source: uploaded'
+  # The next steps expect the certificates of the previous one.
+  run 0 $first 'vt certs wildcard delete --yes'
+  [ ! -f "$home/own.crt" ] || run 0 $first "sudo vt setup --domain $domain --tls-cert own.crt --tls-key own.key"
 }
 
 step_edge() {

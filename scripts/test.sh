@@ -207,7 +207,7 @@ stage_install_upgrade() {
 stage_install_servers() {
   need_packages install
   build_package
-  e2e/install.sh nixos machines ports first second laptop console_cli repeat certificate servers password
+  e2e/install.sh nixos machines ports first second laptop console_cli repeat certificate wildcard servers password
 }
 
 stage_rented() {

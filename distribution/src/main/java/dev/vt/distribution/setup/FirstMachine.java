@@ -82,6 +82,7 @@ final class FirstMachine {
                         new ServerAddress("localhost", grpc.port()), fingerprint, flags.name(), address));
         NodeFacts node = members.startAgent(() -> operator.enrollmentToken("node"), choice);
         members.startEdge(() -> operator.enrollmentToken("edge"));
+        Optional<String> delegation = flags.wildcard ? requestWildcard() : Optional.empty();
         Optional<String> warning = awaitCertificate();
         warning.ifPresent(warnings::add);
         boolean hasCertificate = warning.isEmpty()
@@ -95,6 +96,7 @@ final class FirstMachine {
                         console,
                         passwordLink(console).orElse(null),
                         appDomain,
+                        delegation.orElse(null),
                         address,
                         fingerprint,
                         hasCertificate ? "vt login " + console : byFingerprint,
@@ -161,6 +163,27 @@ final class FirstMachine {
         }
         operator.call(command.toArray(String[]::new));
         return appDomain;
+    }
+
+    /** Returns the DNS record that the order needs, if any. The server retries the order once the record exists. */
+    private Optional<String> requestWildcard() throws SetupException {
+        if (flags.tlsCert != null && flags.tlsKey != null) {
+            host.step("Uploading the wildcard certificate");
+            operator.call(
+                    "certs",
+                    "wildcard",
+                    "upload",
+                    "--cert=" + flags.tlsCert.toAbsolutePath(),
+                    "--key=" + flags.tlsKey.toAbsolutePath());
+            return Optional.empty();
+        }
+        host.step("Requesting the wildcard certificate");
+        return operator.call("certs", "wildcard", "manage")
+                .findPath("records")
+                .valueStream()
+                .map(record -> record.path("name").asText() + " NS "
+                        + record.path("value").asText())
+                .findFirst();
     }
 
     /** Runs as that user, so that root writes nothing below their home directory. */

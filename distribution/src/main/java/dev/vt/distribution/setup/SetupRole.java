@@ -2,6 +2,7 @@ package dev.vt.distribution.setup;
 
 import dev.vt.cli.node.JoinCommand;
 import dev.vt.cli.shell.Shell;
+import dev.vt.control.network.certificate.ApiCertificateSource;
 import dev.vt.control.server.launcher.ApiDomain;
 import dev.vt.distribution.command.RoleCommand;
 import dev.vt.distribution.command.Terminals;
@@ -84,6 +85,12 @@ public final class SetupRole implements RoleCommand {
     @Option(names = "--tls-key", paramLabel = "FILE", description = "Private key of that certificate.")
     @Nullable
     Path tlsKey;
+
+    @Option(
+            names = "--wildcard",
+            description = "Serve all apps with one certificate for *.NAME: that of --tls-cert, or else one from the CA,"
+                    + " which needs an NS record and UDP port 53.")
+    boolean wildcard;
 
     @Option(
             names = "--acme-directory",
@@ -188,9 +195,11 @@ public final class SetupRole implements RoleCommand {
             problems.add("--join requires --token-file");
         }
         if (!org.equals("main")
+                || wildcard
                 || Stream.of(domain, email, tlsCert, tlsKey, acmeDirectory, acmeCaFile)
                         .anyMatch(Objects::nonNull)) {
-            problems.add("--domain, --email, --org, --tls-* and --acme-* apply to a new cluster, not to --join");
+            problems.add(
+                    "--domain, --email, --org, --wildcard, --tls-* and --acme-* apply to a new cluster, not to --join");
         }
     }
 
@@ -230,6 +239,11 @@ public final class SetupRole implements RoleCommand {
         Optional.ofNullable(tlsKey).ifPresent(value -> given.put("--tls-key", value.toString()));
         List<String> errors = new ArrayList<>();
         ApiDomain.of(given, errors).checkFiles(errors, Clock.systemUTC());
+        if (errors.isEmpty() && wildcard && tlsCert != null && tlsKey != null) {
+            String name = "*." + domain();
+            new ApiDomain(name, new ApiCertificateSource.OwnFiles(name, tlsCert, tlsKey))
+                    .checkFiles(errors, Clock.systemUTC());
+        }
         problems.addAll(errors);
         if (errors.isEmpty() && usesAcme() && email == null) {
             problems.add("--domain requires --email, the contact for the CA, or your own certificate with --tls-cert");

@@ -14,12 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param cluster null on a machine that joined
  */
 record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, List<String> warnings) implements Report {
-    /** @param passwordLink null if an earlier run has printed it */
+    /**
+     * @param passwordLink null if an earlier run has printed it
+     * @param wildcardRecord the DNS record that {@code --wildcard} needs; null if there is none
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     record Cluster(
             String console,
             @Nullable String passwordLink,
             String appDomain,
+            @Nullable String wildcardRecord,
             String address,
             String fingerprint,
             String loginCommand,
@@ -35,6 +39,10 @@ record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, Li
         if (cluster != null) {
             out.println("      console   " + cluster.console());
             out.println("      apps      point *." + cluster.appDomain() + " at " + cluster.address());
+            if (cluster.wildcardRecord() != null) {
+                out.println("      wildcard  add the DNS record \"" + cluster.wildcardRecord()
+                        + "\" and open UDP port 53; check with: vt certs wildcard show");
+            }
             if (cluster.passwordLink() != null) {
                 out.println(
                         "\nChoose your password (the link works once, for seven days):\n  " + cluster.passwordLink());

@@ -19,6 +19,10 @@ class SetupTest {
         String command = JoinCommand.of("vt_enr_x", "edge", "192.0.2.1:8441", "sha256:" + "ab".repeat(32));
         assertThat(command).startsWith("echo vt_enr_x | sudo vt setup ");
         assertThat(problems(command.replaceFirst(".* setup ", ""))).isEmpty();
+        assertThat(problems(command.replaceFirst(".* setup ", "--wildcard ")))
+                .singleElement()
+                .asString()
+                .contains("not to --join");
     }
 
     @Test
