@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.edge.relay.TestBackend;
+import dev.vt.edge.relay.TestPorts;
 import dev.vt.edge.sniff.Hellos;
 import dev.vt.edge.table.Tables;
 import java.io.IOException;
@@ -143,7 +144,7 @@ class EdgeProcessTest extends EdgeProcesses {
                 "key.pem",
                 "-out",
                 "cert.pem");
-        int backend = freePort();
+        int backend = TestPorts.reserve();
         processes.add(new ProcessBuilder(
                         "openssl",
                         "s_server",
@@ -177,7 +178,7 @@ class EdgeProcessTest extends EdgeProcesses {
     @Test
     void haproxyBehindTheEdgeSeesTheClientsAddressAndName() throws Exception {
         try (TestBackend backend = new TestBackend((socket, in, out) -> out.write(in.read()))) {
-            int accepting = freePort();
+            int accepting = TestPorts.reserve();
             Path log = directory.resolve("haproxy.log");
             Files.writeString(directory.resolve("haproxy.cfg"), """
                     global

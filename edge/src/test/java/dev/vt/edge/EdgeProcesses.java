@@ -3,12 +3,12 @@ package dev.vt.edge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.edge.relay.TestPorts;
 import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -43,7 +43,7 @@ abstract class EdgeProcesses {
         authority.write(directory.resolve("ca.pem"));
         Files.writeString(directory.resolve("token"), ControlPlaneFixture.TOKEN);
         control = new ControlPlaneFixture(authority, 0);
-        port = freePort();
+        port = TestPorts.reserve();
     }
 
     @AfterEach
@@ -119,12 +119,6 @@ abstract class EdgeProcesses {
         while (!condition.call()) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             LockSupport.parkNanos(5_000_000);
-        }
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, LOOPBACK)) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -14,6 +14,7 @@ import dev.vt.api.proto.ServerList;
 import dev.vt.api.proto.ToEdge;
 import dev.vt.edge.plane.EdgeIdentity;
 import dev.vt.edge.relay.TestBackend;
+import dev.vt.edge.relay.TestPorts;
 import dev.vt.edge.table.Tables;
 import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Json;
@@ -70,7 +71,7 @@ class EdgeTest {
         controlPort = control.port();
         backend = TestBackend.echo("A");
         dataDir = directory.resolve("edge");
-        port = freePort();
+        port = TestPorts.reserve();
         assertThat(enroll("token")).isZero();
     }
 
@@ -534,12 +535,6 @@ class EdgeTest {
         while (!condition.call()) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             LockSupport.parkNanos(5_000_000);
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, LOOPBACK)) {
-            return socket.getLocalPort();
         }
     }
 }

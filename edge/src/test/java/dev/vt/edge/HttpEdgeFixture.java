@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.edge.plane.EdgeIdentity;
+import dev.vt.edge.relay.TestPorts;
 import dev.vt.edge.table.Tables;
 import dev.vt.identity.ServerAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,8 +35,8 @@ final class HttpEdgeFixture implements AutoCloseable {
 
     final TestAuthority authority = new TestAuthority();
     final ControlPlaneFixture control = new ControlPlaneFixture(authority, 0);
-    final int httpsPort = freePort();
-    final int plainPort = freePort();
+    final int httpsPort = TestPorts.reserve();
+    final int plainPort = TestPorts.reserve();
     final Path dataDir;
     private final Path caFile;
     private final SSLContext tls = SSLContext.getInstance("TLS");
@@ -137,12 +137,6 @@ final class HttpEdgeFixture implements AutoCloseable {
         while (!condition.call()) {
             assertThat(System.nanoTime()).as("the condition holds in time").isLessThan(deadline);
             LockSupport.parkNanos(10_000_000);
-        }
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 

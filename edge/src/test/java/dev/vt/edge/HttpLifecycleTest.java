@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.proto.FromEdge;
 import dev.vt.edge.relay.TestBackend;
+import dev.vt.edge.relay.TestPorts;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +46,7 @@ class HttpLifecycleTest {
     void proxyRunsOnlyForHttpRoutesAndItsCrashLeavesL4Alone() throws Exception {
         assertThat(fixture.control.await(FromEdge::hasHello).getHello().getServesHttp())
                 .isTrue();
-        int rawPort = HttpEdgeFixture.freePort();
+        int rawPort = TestPorts.reserve();
         fixture.routes(table -> table.tcp("rt_raw", rawPort, mirror.port()));
         assertThat(fixture.edge.status().httpProxy().pid()).isZero();
         try (RawHttp raw = new RawHttp(new Socket(IPV6, rawPort))) {
@@ -102,12 +103,22 @@ class HttpLifecycleTest {
             });
             try (RawHttp busy = fixture.https(HOST)) {
                 assertThat(busy.get(HOST, "/").status()).isEqualTo(200);
-                fixture.edge = fixture.start(HttpEdgeFixture.freePort());
+                fixture.edge = fixture.start(TestPorts.reserve());
                 await(() -> fixture.edge.reasonsNotReady().isEmpty()
                         && busy.get(HOST, "/").status() == 200);
                 Thread.ofPlatform().start(drain);
-                await(() -> fixture.get("/").status() == 200
-                        && busy.get(HOST, "/").header("Connection").contains("close"));
+                // A draining edge closes a connection that is idle for 2 s, so new clients must not delay the busy one.
+                FutureTask<Void> newClients = new FutureTask<>(() -> {
+                    await(() -> {
+                        assertThat(fixture.get("/").status()).isEqualTo(200);
+                        return drain.isDone();
+                    });
+                    return null;
+                });
+                Thread.ofPlatform().start(newClients);
+                await(() -> busy.get(HOST, "/").header("Connection").contains("close"));
+                busy.socket.close();
+                newClients.get();
             }
             drain.get();
             assertThat(old.status().openConnections()).isZero();

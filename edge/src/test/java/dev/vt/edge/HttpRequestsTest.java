@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.edge.RawHttp.Message;
 import dev.vt.edge.relay.TestBackend;
+import dev.vt.edge.relay.TestPorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -242,7 +243,7 @@ class HttpRequestsTest {
 
     @Test
     void withoutAHealthyBackendThePageIs503() throws Exception {
-        for (Integer[] backends : List.of(new Integer[0], new Integer[] {HttpEdgeFixture.freePort()})) {
+        for (Integer[] backends : List.of(new Integer[0], new Integer[] {TestPorts.reserve()})) {
             fixture.backends(backends);
             Message page = fixture.get("/");
             assertThat(page.status()).isEqualTo(503);
@@ -372,7 +373,7 @@ class HttpRequestsTest {
 
     @Test
     void connectFailureGoesToTheNextBackend() throws Exception {
-        fixture.backends(HttpEdgeFixture.freePort(), mirror.port());
+        fixture.backends(TestPorts.reserve(), mirror.port());
         try (RawHttp client = fixture.https(HOST)) {
             for (int i = 0; i < 4; i++) {
                 assertThat(client.write(POST + "Content-Length: 2\r\n\r\nhi")

@@ -2,6 +2,7 @@ package dev.vt.edge;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.vt.edge.relay.TestPorts;
 import dev.vt.edge.table.Tables;
 import java.io.InputStream;
 import java.net.Socket;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class TlsClientsTest extends EdgeProcesses {
     @BeforeEach
     void startNginx() throws Exception {
-        int backend = freePort();
+        int backend = TestPorts.reserve();
         StringBuilder servers = new StringBuilder();
         for (String name : List.of("a.example", "b.example")) {
             run(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.edge.proxy.ProxyHeader;
 import dev.vt.edge.relay.TestBackend;
+import dev.vt.edge.relay.TestPorts;
 import dev.vt.edge.table.AddressList;
 import dev.vt.edge.table.Backend;
 import dev.vt.edge.table.Endpoint;
@@ -35,7 +36,7 @@ class BackendProberTest {
     @Test
     void backendThatDoesNotAnswerIsLeftOutAndTakenBackWhenItDoes() throws Exception {
         try (TestBackend alive = TestBackend.echo("A")) {
-            int port = freePort();
+            int port = TestPorts.reserve();
             Route route = route("off", alive.port(), port);
             Backend dead = route.backends().get(1);
             try (BackendProber prober = prober(route)) {
@@ -53,7 +54,7 @@ class BackendProberTest {
 
     @Test
     void ifNoneAnswersAllAreTried() throws Exception {
-        Route route = route("off", freePort());
+        Route route = route("off", TestPorts.reserve());
         try (BackendProber prober = prober(route)) {
             await(() -> route.backends().getFirst().state().isOut(System.nanoTime()));
             assertThat(route.candidates(System.nanoTime(), 3)).hasSize(1);
@@ -63,7 +64,7 @@ class BackendProberTest {
 
     @Test
     void probeResultsAreClearedWhenProbingStops() throws Exception {
-        Route route = route("off", freePort());
+        Route route = route("off", TestPorts.reserve());
         try (BackendProber prober = prober(route)) {
             await(() -> route.backends().getFirst().state().isOut(System.nanoTime()));
             wanted.set(false);
@@ -111,12 +112,6 @@ class BackendProberTest {
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             LockSupport.parkNanos(2_000_000);
-        }
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral("::1"))) {
-            return socket.getLocalPort();
         }
     }
 }

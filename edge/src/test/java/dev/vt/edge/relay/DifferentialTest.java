@@ -52,9 +52,9 @@ class DifferentialTest {
         a = new TestBackend((socket, in, out) -> out.write('A'));
         b = new TestBackend((socket, in, out) -> out.write('B'));
         edge = new RelayFixture();
-        here = RelayFixture.freePort();
-        haproxy = RelayFixture.freePort();
-        nginx = RelayFixture.freePort();
+        here = TestPorts.reserve();
+        haproxy = TestPorts.reserve();
+        nginx = TestPorts.reserve();
         edge.apply(
                 Tables.revision(1).tls("rt_a", "a.example", here, a.port()).tls("rt_b", "b.example", here, b.port()));
         startHaproxy(haproxy);

@@ -1,12 +1,16 @@
 package dev.vt.edge.relay;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.vt.edge.relay.RelaySettings.Times;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.edge.table.TableCompiler;
 import dev.vt.edge.table.Tables;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -18,6 +22,15 @@ import java.util.function.BooleanSupplier;
 /** A relay on {@code ::1} whose records the test reads. */
 final class RelayFixture implements AutoCloseable {
     static final InetAddress LOOPBACK = InetAddress.ofLiteral("::1");
+
+    /** For tests of anything but the ClientHello timeout: a client on a busy machine can take longer than the default. */
+    static final RelaySettings PATIENT = RelaySettings.standard(LOOPBACK)
+            .waiting(new Times(
+                    Duration.ofSeconds(20),
+                    Times.STANDARD.connect(),
+                    Times.STANDARD.connectAll(),
+                    Times.STANDARD.tlsIdle(),
+                    Times.STANDARD.halfClosedIdle()));
 
     final Relay relay;
     final BlockingQueue<ConnectionRecord> ended = new LinkedBlockingQueue<>();
@@ -93,16 +106,22 @@ final class RelayFixture implements AutoCloseable {
         }
     }
 
+    /** Sends the bytes on a new connection, and requires a reset. It can arrive as early as during the connect call. */
+    static void assertReset(int port, byte[] bytes) {
+        assertThatThrownBy(() -> {
+                    try (Socket client = connect(port)) {
+                        client.getOutputStream().write(bytes);
+                        client.getInputStream().read();
+                    }
+                })
+                .isInstanceOf(SocketException.class)
+                .hasMessageMatching(".*(reset|Broken pipe).*");
+    }
+
     static Socket connect(int port) throws IOException {
         Socket socket = new Socket(LOOPBACK, port);
         socket.setSoTimeout(10_000);
         return socket;
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, LOOPBACK)) {
-            return socket.getLocalPort();
-        }
     }
 
     @Override

@@ -46,8 +46,8 @@ class RelayHazardsTest {
 
     @BeforeEach
     void start() throws Exception {
-        edge = new RelayFixture();
-        port = RelayFixture.freePort();
+        edge = new RelayFixture(RelayFixture.PATIENT.withoutClientLimits());
+        port = TestPorts.reserve();
     }
 
     @AfterEach
@@ -80,7 +80,7 @@ class RelayHazardsTest {
                     }
                 });
                 TestBackend echo = TestBackend.echo("A")) {
-            int other = RelayFixture.freePort();
+            int other = TestPorts.reserve();
             edge.apply(Tables.revision(1).tcp("rt_a", port, flood.port()).tcp("rt_b", other, echo.port()));
             List<Socket> stalled = new ArrayList<>();
             try {
@@ -210,8 +210,8 @@ class RelayHazardsTest {
     @Test
     void halfClosedConnectionEndsWhenItIdles() throws Exception {
         CountDownLatch over = new CountDownLatch(1);
-        try (RelayFixture quick = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK)
-                        .waiting(times(Times.STANDARD.connect(), Duration.ofMillis(50))));
+        try (RelayFixture quick = new RelayFixture(
+                        RelayFixture.PATIENT.waiting(times(Times.STANDARD.connect(), Duration.ofMillis(50))));
                 TestBackend silent = new TestBackend((socket, in, out) -> {
                     in.readAllBytes();
                     awaitOver(over);
@@ -284,8 +284,8 @@ class RelayHazardsTest {
     void blackholedBackendIsLeftForTheNext() throws Exception {
         try (Blackhole full = new Blackhole();
                 TestBackend alive = TestBackend.echo("A");
-                RelayFixture patient = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK)
-                        .waiting(times(Duration.ofMillis(200), Times.STANDARD.halfClosedIdle())))) {
+                RelayFixture patient = new RelayFixture(
+                        RelayFixture.PATIENT.waiting(times(Duration.ofMillis(200), Times.STANDARD.halfClosedIdle())))) {
             patient.apply(Tables.revision(1).tls("rt_a", "a.example", port, full.port(), alive.port()));
             byte[] hello = Hellos.ofJava("a.example");
             int retried = 0;
@@ -329,13 +329,12 @@ class RelayHazardsTest {
     @Test
     void allAttemptsTogetherHaveABound() throws Exception {
         try (Blackhole full = new Blackhole();
-                RelayFixture brief = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK)
-                        .waiting(new Times(
-                                Times.STANDARD.hello(),
-                                Duration.ofMinutes(1),
-                                Duration.ofMillis(300),
-                                Times.STANDARD.tlsIdle(),
-                                Times.STANDARD.halfClosedIdle())))) {
+                RelayFixture brief = new RelayFixture(RelayFixture.PATIENT.waiting(new Times(
+                        RelayFixture.PATIENT.times().hello(),
+                        Duration.ofMinutes(1),
+                        Duration.ofMillis(300),
+                        Times.STANDARD.tlsIdle(),
+                        Times.STANDARD.halfClosedIdle())))) {
             brief.apply(Tables.revision(1).tls("rt_a", "a.example", port, full.port()));
             try (Socket client = RelayFixture.connect(port)) {
                 client.getOutputStream().write(Hellos.ofJava("a.example"));
@@ -366,8 +365,7 @@ class RelayHazardsTest {
     /** At the edge's connection limit accepting pauses. The client waits, and is served when a connection closes. */
     @Test
     void aFullEdgePausesAndResumesAccepting() throws Exception {
-        try (RelayFixture small = new RelayFixture(
-                        RelaySettings.standard(RelayFixture.LOOPBACK).within(new Limits(2, 100, 100, 100)));
+        try (RelayFixture small = new RelayFixture(RelayFixture.PATIENT.within(new Limits(2, 100, 100, 100)));
                 TestBackend echo = TestBackend.echo("A")) {
             small.apply(Tables.revision(1).tcp("rt_a", port, echo.port()));
             try (Socket one = RelayFixture.connect(port);
@@ -418,18 +416,15 @@ class RelayHazardsTest {
 
     @Test
     void routeTakesNoMoreThanItsLimit() throws Exception {
-        try (RelayFixture small = new RelayFixture(
-                        RelaySettings.standard(RelayFixture.LOOPBACK).within(new Limits(100, 1, 100, 100)));
+        try (RelayFixture small = new RelayFixture(RelayFixture.PATIENT.within(new Limits(100, 1, 100, 100)));
                 TestBackend echo = TestBackend.echo("A")) {
             small.apply(Tables.revision(1).tcp("rt_a", port, echo.port()));
             try (Socket one = RelayFixture.connect(port)) {
                 // Several loops accept concurrently, so the first connection is known to be counted only once it has a
                 // response.
                 assertThat(one.getInputStream().read()).isEqualTo('A');
-                try (Socket two = RelayFixture.connect(port)) {
-                    assertThatThrownBy(() -> two.getInputStream().read()).isInstanceOf(SocketException.class);
-                    assertThat(small.nextEnded().end()).isEqualTo(EndReason.LIMIT_ROUTE);
-                }
+                RelayFixture.assertReset(port, new byte[0]);
+                assertThat(small.nextEnded().end()).isEqualTo(EndReason.LIMIT_ROUTE);
             }
         }
     }
@@ -438,7 +433,7 @@ class RelayHazardsTest {
     @Test
     void noDescriptorIsLeftBehind() throws Exception {
         try (TestBackend echo = TestBackend.echo("A")) {
-            int closed = RelayFixture.freePort();
+            int closed = TestPorts.reserve();
             edge.apply(Tables.revision(1)
                     .tls("rt_a", "a.example", port, echo.port(), closed)
                     .tls("rt_b", "b.example", port));
@@ -469,7 +464,11 @@ class RelayHazardsTest {
 
     private static Times times(Duration connect, Duration halfClosedIdle) {
         return new Times(
-                Times.STANDARD.hello(), connect, Times.STANDARD.connectAll(), Times.STANDARD.tlsIdle(), halfClosedIdle);
+                RelayFixture.PATIENT.times().hello(),
+                connect,
+                Times.STANDARD.connectAll(),
+                Times.STANDARD.tlsIdle(),
+                halfClosedIdle);
     }
 
     private static long descriptors() {

@@ -21,7 +21,7 @@ class RelayMovesTest {
 
     @Test
     void aHostnameThatMovesTenThousandTimesUnderLoadReachesItsCurrentOwner() throws Exception {
-        int port = RelayFixture.freePort();
+        int port = TestPorts.reserve();
         byte[] hello = Hellos.ofJava("shop.example");
         AtomicBoolean done = new AtomicBoolean();
         AtomicInteger answered = new AtomicInteger();

@@ -43,7 +43,7 @@ class RelayProxyTest {
                 .withoutClientLimits()
                 .trusting(List.of(AddressBlock.parse("::1"))));
         backend = new TestBackend((socket, in, out) -> seen.add(in.readAllBytes()));
-        port = RelayFixture.freePort();
+        port = TestPorts.reserve();
     }
 
     @AfterEach

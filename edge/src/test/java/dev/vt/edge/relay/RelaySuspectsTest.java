@@ -18,7 +18,7 @@ class RelaySuspectsTest {
 
     @Test
     void oneConnectTimeoutEjectsAllBackendsOfTheNodeUntilTheyRespond() throws Exception {
-        int port = RelayFixture.freePort();
+        int port = TestPorts.reserve();
         byte[] hello = Hellos.ofJava("a.example");
         try (Blackhole gone = new Blackhole();
                 Blackhole besides = new Blackhole();

@@ -54,10 +54,10 @@ class RelayTest {
 
     @BeforeEach
     void start() throws Exception {
-        edge = new RelayFixture();
+        edge = new RelayFixture(RelayFixture.PATIENT.withoutClientLimits());
         a = TestBackend.echo("A");
         b = TestBackend.echo("B");
-        port = RelayFixture.freePort();
+        port = TestPorts.reserve();
     }
 
     @AfterEach
@@ -133,17 +133,22 @@ class RelayTest {
     @Test
     void bytesThatAreNotTlsAreResetWithoutAnAnswer() throws Exception {
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, a.port()));
-        assertReset("GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
+        RelayFixture.assertReset(port, "GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
         assertThat(edge.nextEnded().end()).isEqualTo(EndReason.NOT_TLS);
         assertThat(a.accepted()).isZero();
     }
 
     @Test
     void silentAndEndlessHellosAreReset() throws Exception {
+        try (RelayFixture standard = new RelayFixture()) {
+            int other = TestPorts.reserve();
+            standard.apply(Tables.revision(1).tls("rt_a", "a.example", other, a.port()));
+            RelayFixture.assertReset(other, new byte[] {0x16, 3, 1});
+            assertThat(standard.nextEnded().end()).isEqualTo(EndReason.SNIFF_TIMEOUT);
+        }
+
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, a.port()));
-        assertReset(new byte[] {0x16, 3, 1});
-        assertThat(edge.nextEnded().end()).isEqualTo(EndReason.SNIFF_TIMEOUT);
-        assertReset(Hellos.records(Hellos.message(Hellos.extension(51, new byte[9000])), 16384));
+        RelayFixture.assertReset(port, Hellos.records(Hellos.message(Hellos.extension(51, new byte[9000])), 16384));
         assertThat(edge.nextEnded().end()).isEqualTo(EndReason.TOO_BIG);
         try (Socket client = RelayFixture.connect(port)) {
             client.shutdownOutput();
@@ -183,7 +188,7 @@ class RelayTest {
 
     @Test
     void refusedBackendIsSkippedWithoutTheClientNoticing() throws Exception {
-        int closed = RelayFixture.freePort();
+        int closed = TestPorts.reserve();
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, closed, a.port(), b.port()));
         byte[] hello = Hellos.ofJava("a.example");
         for (int i = 0; i < 30; i++) {
@@ -194,14 +199,14 @@ class RelayTest {
 
     @Test
     void withoutABackendTlsGetsAnAlertAndRawAReset() throws Exception {
-        int raw = RelayFixture.freePort();
+        int raw = TestPorts.reserve();
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port).tcp("rt_b", raw));
         assertThat(HexFormat.of().formatHex(exchange(Hellos.ofJava("a.example"))))
                 .isEqualTo(ALERT_INTERNAL);
         ConnectionRecord record = edge.nextEnded();
         assertThat(record.end()).isEqualTo(EndReason.NO_BACKEND);
         port = raw;
-        assertReset(new byte[] {1});
+        RelayFixture.assertReset(port, new byte[] {1});
     }
 
     @Test
@@ -337,11 +342,14 @@ class RelayTest {
     @Test
     void idleTlsConnectionEndsAndRawDoesNot() throws Exception {
         Duration brief = Duration.ofMillis(50);
-        RelaySettings quick = RelaySettings.standard(RelayFixture.LOOPBACK)
-                .waiting(new Times(
-                        Times.STANDARD.hello(), Times.STANDARD.connect(), Times.STANDARD.connectAll(), brief, brief));
+        RelaySettings quick = RelayFixture.PATIENT.waiting(new Times(
+                RelayFixture.PATIENT.times().hello(),
+                Times.STANDARD.connect(),
+                Times.STANDARD.connectAll(),
+                brief,
+                brief));
         try (RelayFixture short1 = new RelayFixture(quick)) {
-            int raw = RelayFixture.freePort();
+            int raw = TestPorts.reserve();
             short1.apply(
                     Tables.revision(1).tls("rt_a", "a.example", port, a.port()).tcp("rt_b", raw, b.port()));
             try (Socket idleRaw = RelayFixture.connect(raw);
@@ -357,7 +365,7 @@ class RelayTest {
 
     @Test
     void oneClientMayNotTakeMoreThanItsShare() throws Exception {
-        RelaySettings narrow = RelaySettings.standard(RelayFixture.LOOPBACK).within(new Limits(100, 100, 3, 100));
+        RelaySettings narrow = RelayFixture.PATIENT.within(new Limits(100, 100, 3, 100));
         try (RelayFixture limited = new RelayFixture(narrow)) {
             limited.apply(Tables.revision(1).tcp("rt_a", port, a.port()));
             try (Socket one = RelayFixture.connect(port);
@@ -366,7 +374,7 @@ class RelayTest {
                 for (Socket each : List.of(one, two, three)) {
                     assertThat(each.getInputStream().read()).isEqualTo('A');
                 }
-                assertReset(new byte[] {1});
+                RelayFixture.assertReset(port, new byte[] {1});
                 assertThat(limited.refused).containsExactly(EndReason.LIMIT_CLIENT);
             }
             limited.nextEnded();
@@ -379,6 +387,7 @@ class RelayTest {
     @Test
     void tablesSwappedUnderLoadNeverSendANameElsewhere() throws Exception {
         AtomicBoolean done = new AtomicBoolean();
+        CountDownLatch started = new CountDownLatch(4);
         edge.apply(
                 Tables.revision(1).tls("rt_a", "a.example", port, a.port()).tls("rt_b", "b.example", port, b.port()));
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -388,13 +397,15 @@ class RelayTest {
                         byte[] hello = Hellos.ofJava(name + ".example");
                         byte[] wanted = concat(name.toUpperCase(Locale.ROOT).getBytes(US_ASCII), hello);
                         int count = 0;
-                        while (!done.get()) {
+                        started.countDown();
+                        do {
                             assertThat(exchange(hello)).isEqualTo(wanted);
                             count++;
-                        }
+                        } while (!done.get());
                         return count;
                     }))
                     .toList();
+            started.await();
             for (int revision = 2; revision < 500; revision++) {
                 Tables next = Tables.revision(revision)
                         .tls("rt_a", "a.example", port, a.port())
@@ -425,7 +436,7 @@ class RelayTest {
 
     @Test
     void terminateOnDeleteClosesOnlyTheConnectionsOfItsRoute() throws Exception {
-        int other = RelayFixture.freePort();
+        int other = TestPorts.reserve();
         edge.apply(Tables.revision(1)
                 .tcp("rt_a", port, a.port())
                 .last(null, true)
@@ -448,15 +459,8 @@ class RelayTest {
     /** The route is deleted after the client connects but before it sends its ClientHello. */
     @Test
     void aConnectionThatWasAcceptedBeforeGetsNowhereAfterwards() throws Exception {
-        RelaySettings patient = RelaySettings.standard(RelayFixture.LOOPBACK)
-                .waiting(new Times(
-                        Duration.ofSeconds(20),
-                        Times.STANDARD.connect(),
-                        Times.STANDARD.connectAll(),
-                        Times.STANDARD.tlsIdle(),
-                        Times.STANDARD.halfClosedIdle()));
-        try (RelayFixture slow = new RelayFixture(patient)) {
-            int tls = RelayFixture.freePort();
+        try (RelayFixture slow = new RelayFixture(RelayFixture.PATIENT)) {
+            int tls = TestPorts.reserve();
             slow.apply(
                     Tables.revision(1).tls("rt_a", "a.example", tls, a.port()).last(null, true));
             try (Socket client = RelayFixture.connect(tls)) {
@@ -491,9 +495,7 @@ class RelayTest {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port()).last(1, false));
         try (Socket first = RelayFixture.connect(port)) {
             assertThat(first.getInputStream().read()).isEqualTo('A');
-            try (Socket second = RelayFixture.connect(port)) {
-                assertThatThrownBy(() -> second.getInputStream().read()).isInstanceOf(SocketException.class);
-            }
+            RelayFixture.assertReset(port, new byte[0]);
             assertThat(edge.nextEnded().end()).isEqualTo(EndReason.LIMIT_ROUTE);
 
             edge.apply(Tables.revision(2).tcp("rt_a", port, a.port()).last(2, false));
@@ -507,16 +509,16 @@ class RelayTest {
     /** Each setting takes effect immediately, without a restart. */
     @Test
     void settingsComeWithTheTableAndTakeEffectWithoutARestart() throws Exception {
-        try (RelayFixture configured = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK))) {
-            EdgeTable.Settings wanted =
-                    new EdgeTable.Settings(50, 64, 300, 0, 400, 7, 8, 9, 10, 11, 12, 13, 2, 14, 1500, 16, null, null);
+        try (RelayFixture configured = new RelayFixture(RelayFixture.PATIENT)) {
+            EdgeTable.Settings wanted = new EdgeTable.Settings(
+                    15_000, 64, 300, 0, 400, 7, 8, 9, 10, 11, 12, 13, 2, 14, 1500, 16, null, null);
             configured.apply(
                     Tables.revision(1).tls("rt_a", "a.example", port, a.port()).settings(wanted));
 
             RelaySettings now = configured.relay.settings();
             assertThat(now.times())
                     .isEqualTo(new Times(
-                            Duration.ofMillis(50),
+                            Duration.ofSeconds(15),
                             Duration.ofMillis(300),
                             Duration.ofMillis(400),
                             Duration.ofSeconds(11),
@@ -534,7 +536,7 @@ class RelayTest {
 
             configured.apply(Tables.revision(2).tls("rt_a", "a.example", port, a.port()));
 
-            assertThat(configured.relay.settings()).isEqualTo(RelaySettings.standard(RelayFixture.LOOPBACK));
+            assertThat(configured.relay.settings()).isEqualTo(RelayFixture.PATIENT);
             try (Socket client = RelayFixture.connect(port)) {
                 client.getOutputStream().write(Hellos.ofJava("a.example"));
                 assertThat(client.getInputStream().read()).isEqualTo('A');
@@ -600,15 +602,6 @@ class RelayTest {
             out.write(bytes);
             client.shutdownOutput();
             return client.getInputStream().readAllBytes();
-        }
-    }
-
-    private void assertReset(byte[] bytes) throws IOException {
-        try (Socket client = RelayFixture.connect(port)) {
-            client.getOutputStream().write(bytes);
-            assertThatThrownBy(() -> client.getInputStream().read()).isInstanceOf(SocketException.class);
-        } catch (SocketException e) {
-            assertThat(e).hasMessageMatching(".*(reset|Broken pipe).*");
         }
     }
 
