@@ -31,6 +31,8 @@ export function targetHref({ kind, id = '', name, org = '', project = '', app = 
       return inOrg('apps', project, app, env);
     case 'volume':
       return inOrg('volumes', id);
+    case 'alert_channel':
+      return org ? inOrg('alerts') : '/cluster/alerts';
     case 'site_host':
       return inOrg('site-hosts', id);
     case 'sites':

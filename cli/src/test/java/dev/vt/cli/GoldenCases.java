@@ -38,6 +38,7 @@ abstract class GoldenCases {
                 new TopGoldens(),
                 new TaskGoldens(),
                 new OverviewGoldens(),
+                new AlertGoldens(),
                 new VolumeGoldens(),
                 new VmGoldens(),
                 new DiskGoldens(),

@@ -39,6 +39,7 @@ class PackageStructureTest {
             "network",
             "deploy",
             "sites",
+            "alerts",
             "server");
 
     private static final Pattern COMMENT = Pattern.compile("/\\*.*?\\*/", Pattern.DOTALL);

@@ -1,6 +1,7 @@
 package dev.vt.control.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.alerts.alert.AlertMonitor;
 import dev.vt.control.apps.secret.SecretDelivery;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.membership.DepartedException;
@@ -316,6 +317,11 @@ public final class ControlPlane implements AutoCloseable {
     /** For tests, which cannot wait a minute for denials to be recorded. */
     public DenyAudits denials() {
         return domains.iam.denials;
+    }
+
+    /** For tests, which advance the clock instead of waiting for the next scan. */
+    public AlertMonitor alertMonitor() {
+        return domains.alerts.monitor;
     }
 
     /** For the node plane. */

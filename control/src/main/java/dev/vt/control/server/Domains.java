@@ -1,6 +1,8 @@
 package dev.vt.control.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.alerts.AlertsDomain;
+import dev.vt.control.alerts.alert.ProblemScan;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.config.section.BackupSection;
@@ -29,6 +31,7 @@ import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.server.browsercli.BrowserCliFeature;
 import dev.vt.control.server.overview.OverviewFeature;
+import dev.vt.control.server.overview.ProblemScanner;
 import dev.vt.control.sites.SitesDomain;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.storage.backuppolicy.BackupOverview;
@@ -75,6 +78,7 @@ final class Domains {
     final StorageDomain storage;
     final NetworkDomain network;
     final SitesDomain sites;
+    final AlertsDomain alerts;
     final BackupOverview backups;
     final GrpcServer grpc;
     final BrowserCliFeature browserCli;
@@ -83,6 +87,8 @@ final class Domains {
     final List<Feature> features;
     final ProjectionSet projections;
     final EventSchemas schemas;
+
+    private final ProblemScanner problems;
 
     /** The features that act on workloads. */
     private final Set<Feature> paused = new HashSet<>();
@@ -148,7 +154,9 @@ final class Domains {
         this.browserCli = new BrowserCliFeature(
                 cluster.context, iam.authenticator, group.role(), options.dataDir(), cluster::retainCredentialUntil);
 
+        this.alerts = new AlertsDomain(cluster, this::scanProblems);
         this.features = features(options, running);
+        this.problems = new ProblemScanner(cluster.context.state(), apps, overviewSources(features, running));
         this.projections = new ProjectionSet(collect(Feature::coreProjections), collect(Feature::derivedProjections));
         EventSchemas.Builder events = FeatureLevels.applied(EventSchemas.builder());
         features.forEach(feature -> feature.registerEvents(events));
@@ -210,13 +218,8 @@ final class Domains {
                 storage.volumes,
                 all.stream().flatMap(feature -> feature.endpoints().stream()).toList()));
         all.add(browserCli);
-        all.add(new OverviewFeature(
-                cluster.context.state(),
-                apps,
-                Stream.concat(
-                                controlPlaneProblems(running),
-                                all.stream().flatMap(feature -> feature.overview().stream()))
-                        .toList()));
+        all.addAll(alerts.features());
+        all.add(new OverviewFeature(cluster.context.state(), apps, overviewSources(all, running)));
         all.add(cluster.retention(
                 all.stream().flatMap(feature -> feature.histories().stream()).toList()));
         all.add(new ServiceFeature(
@@ -276,6 +279,16 @@ final class Domains {
         List<ClusterCondition> all = new ArrayList<>(storage.orphans.conditions());
         all.addAll(ImageRetention.conditions(cluster));
         return all;
+    }
+
+    private List<OverviewSource> overviewSources(List<Feature> all, RunningServer running) {
+        return Stream.concat(
+                        controlPlaneProblems(running), all.stream().flatMap(feature -> feature.overview().stream()))
+                .toList();
+    }
+
+    private ProblemScan scanProblems() {
+        return problems.scan();
     }
 
     private Stream<OverviewSource> controlPlaneProblems(RunningServer running) {

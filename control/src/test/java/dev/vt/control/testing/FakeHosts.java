@@ -19,8 +19,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +53,7 @@ public final class FakeHosts implements HostRunner {
     private final Map<String, Behavior> behaviors = new ConcurrentHashMap<>();
     private final Map<String, byte[]> streams = new ConcurrentHashMap<>();
     private final Map<String, byte[]> inbox = new ConcurrentHashMap<>();
+    private final Map<String, String> factsByHost = new ConcurrentHashMap<>();
     private final Map<String, String> sshErrorsByHost = new ConcurrentHashMap<>();
     private final Set<String> held = ConcurrentHashMap.newKeySet();
     private final Set<String> cancelledJobs = ConcurrentHashMap.newKeySet();
@@ -61,6 +62,11 @@ public final class FakeHosts implements HostRunner {
     private volatile PageResponse page = HOME_PAGE;
     private volatile String facts = HEALTHY;
     private volatile @Nullable String sshError;
+    private final Clock clock;
+
+    FakeHosts(Clock clock) {
+        this.clock = clock;
+    }
 
     /** Restores the defaults. */
     public void reset() {
@@ -69,6 +75,7 @@ public final class FakeHosts implements HostRunner {
         inbox.clear();
         held.clear();
         sshErrorsByHost.clear();
+        factsByHost.clear();
         invocations.clear();
         facts = HEALTHY;
         page = HOME_PAGE;
@@ -124,6 +131,11 @@ public final class FakeHosts implements HostRunner {
     /** Sets the lines that the check of a host reads. */
     public void facts(String lines) {
         facts = lines;
+    }
+
+    /** Like {@link #facts(String)}, for one host. */
+    public void facts(String host, String lines) {
+        factsByHost.put(host, lines);
     }
 
     /** Sets the answer to every request for a page. They are recorded as {@code page}. */
@@ -205,7 +217,10 @@ public final class FakeHosts implements HostRunner {
             return SSH_FAILED;
         }
         if (argv.getFirst().equals("sh")) {
-            print(io.out(), facts + "time=" + Instant.now().getEpochSecond());
+            print(
+                    io.out(),
+                    factsByHost.getOrDefault(target.name(), facts) + "time="
+                            + clock.instant().getEpochSecond());
             return 0;
         }
         try {

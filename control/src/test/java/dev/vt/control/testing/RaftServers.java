@@ -82,7 +82,7 @@ public abstract class RaftServers {
     protected final HttpClient http = HttpClient.newHttpClient();
     private final AtomicInteger keys = new AtomicInteger();
     protected final List<Server> servers = new ArrayList<>();
-    protected final FakeHosts siteHosts = new FakeHosts();
+    protected final FakeHosts siteHosts = new FakeHosts(Clock.systemUTC());
     protected String token = "";
 
     /** One server and its resources. It can be closed and started again. */

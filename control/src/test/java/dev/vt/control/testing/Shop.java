@@ -24,21 +24,20 @@ public final class Shop {
             """;
 
     private final TestServer server;
-    private final TestClient client;
     private final String org;
     private final String appId;
     private final String envId;
 
     private Shop(TestServer server, String orgId, String name) {
         this.server = server;
-        this.client = server.operator();
         this.org = "/v1/orgs/" + orgId;
-        String project =
-                client.post(org + "/projects", Json.object().put("name", name)).id();
-        this.appId = client.post(
+        String project = client().post(org + "/projects", Json.object().put("name", name))
+                .id();
+        this.appId = client().post(
                         org + "/apps", Json.object().put("project_id", project).put("name", name))
                 .id();
-        this.envId = client.post(org + "/apps/" + appId + "/envs", Json.object().put("name", "prod"))
+        this.envId = client().post(
+                        org + "/apps/" + appId + "/envs", Json.object().put("name", "prod"))
                 .id();
     }
 
@@ -53,7 +52,8 @@ public final class Shop {
 
     /** An app with an environment in a new org. */
     public Shop inAnotherOrg(String name) {
-        String other = client.post("/v1/orgs", Json.object().put("name", name)).id();
+        String other =
+                client().post("/v1/orgs", Json.object().put("name", name)).id();
         return new Shop(server, other, name);
     }
 
@@ -61,11 +61,11 @@ public final class Shop {
     public TestReply route(String hostname) {
         ObjectNode body = Json.object().put("hostname", hostname);
         body.putObject("target").put("process_type", "web").put("port", "https");
-        return client.post(env() + "/routes", body);
+        return client().post(env() + "/routes", body);
     }
 
     public TestClient client() {
-        return client;
+        return server.operator();
     }
 
     /** {@code /v1/orgs/…}. */
@@ -86,12 +86,13 @@ public final class Shop {
     }
 
     public TestReply confirmNone() {
-        return client.post(env() + "/secrets/confirm-none", Json.object());
+        return client().post(env() + "/secrets/confirm-none", Json.object());
     }
 
     public TestReply release(String image, String manifest) {
-        return client.post(
-                app() + "/releases", Json.object().put("image_ref", image).put("manifest", manifest));
+        return client().post(
+                        app() + "/releases",
+                        Json.object().put("image_ref", image).put("manifest", manifest));
     }
 
     /** Creates a release of an image with this content, and returns its id. */
@@ -107,7 +108,7 @@ public final class Shop {
     }
 
     public TestReply deploy(ObjectNode body) {
-        return client.post(env() + "/deploys", body);
+        return client().post(env() + "/deploys", body);
     }
 
     /** Deploys an image with this content through the deploy gate, and returns the deploy id. */

@@ -5,6 +5,7 @@ import dev.vt.api.node.LogQuery;
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.PlannedVolume;
+import dev.vt.api.node.VolumeJob;
 import dev.vt.api.proto.ExecFromNode;
 import dev.vt.api.proto.ExecToNode;
 import dev.vt.api.proto.FromNode;
@@ -26,12 +27,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,13 +56,20 @@ public final class TestNode implements AutoCloseable {
     private final Map<String, String> vms = new ConcurrentHashMap<>();
     private final Set<String> operated = ConcurrentHashMap.newKeySet();
     private volatile boolean holding;
+    private volatile String started = "ready";
     private volatile @Nullable NodePlan plan;
     private volatile long sequence;
     private volatile long acknowledged;
     private volatile boolean closed;
-    private volatile String observed = "{\"phases\":{}}";
+    private volatile String observed;
 
     private TestNode(TestMember member) {
+        this(member, Map.of(), "{\"phases\":{}}");
+    }
+
+    private TestNode(TestMember member, Map<String, String> vms, String observed) {
+        this.vms.putAll(vms);
+        this.observed = observed;
         this.member = member;
         this.link = member.hello();
         this.thread = Thread.ofVirtual().name("test-node").start(this::run);
@@ -77,6 +87,11 @@ public final class TestNode implements AutoCloseable {
     /** Returns the agent of the same machine after a restart. */
     public TestNode restarted() {
         return new TestNode(member);
+    }
+
+    /** Returns this agent connected to a server that was restarted. It reports the same, and does not start its VMs again. */
+    public TestNode reconnected(TestServer server) {
+        return new TestNode(member.reconnected(server), vms, observed);
     }
 
     public String id() {
@@ -127,7 +142,7 @@ public final class TestNode implements AutoCloseable {
         // has reported since.
         wanted.forEach((id, state) -> {
             if (obeyed.put(id, state) != state) {
-                report(id, state == NodePlan.DesiredState.RUNNING ? "ready" : "stopped");
+                report(id, state == NodePlan.DesiredState.RUNNING ? started : "stopped");
             }
         });
         // An instance that is absent from the plan is drained and stopped.
@@ -172,6 +187,11 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
+    /** Sets the status that new instances report, instead of {@code ready}. */
+    public void startsInstancesAs(String status) {
+        started = status;
+    }
+
     /** Sets whether operations on VM disks stay pending. Setting false completes the pending ones. */
     public void holdsOperations(boolean holds) {
         holding = holds;
@@ -212,6 +232,26 @@ public final class TestNode implements AutoCloseable {
                 .setJobStatus(status.setSequence(++sequence)
                         .setReportedAt(Instant.now().toString()))
                 .build());
+    }
+
+    /** Completes the snapshot of the next volume backup, and reports the result of the backup. */
+    public void finishBackup(String status, String reason) {
+        finish(
+                VolumeJob.Kind.SNAPSHOT,
+                JobStatus.newBuilder().setStatus("succeeded").setConsistency("crash"));
+        finish(
+                VolumeJob.Kind.BACKUP,
+                JobStatus.newBuilder().setStatus(status).setReasonCode(reason).setPlaintextSha256("a".repeat(64)));
+    }
+
+    private void finish(VolumeJob.Kind kind, JobStatus.Builder result) {
+        Supplier<Optional<VolumeJob>> job = () -> Optional.ofNullable(plan)
+                .flatMap(newest -> newest.jobs().stream()
+                        .filter(each -> each.kind() == kind)
+                        .findFirst());
+        await("a planned " + kind, () -> job.get().isPresent());
+        reportJob(result.setJobId(job.get().orElseThrow().jobId()).setSizeBytes(1L << 30));
+        await("the end of the " + kind, () -> job.get().isEmpty());
     }
 
     /** Reports a status, once per transition. */

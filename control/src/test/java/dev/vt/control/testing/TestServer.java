@@ -88,8 +88,8 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
     private final boolean reconciles;
     private final TestImages images = new TestImages();
     private final Map<String, List<String>> dns = new ConcurrentHashMap<>();
-    private final FakeHosts siteHosts = new FakeHosts();
     private final ShiftedClock clock = new ShiftedClock();
+    private final FakeHosts siteHosts = new FakeHosts(clock);
     private RateLimiter.Limits limits = RateLimiter.Limits.DEVELOPMENT;
 
     /** Computed when the first server starts. */

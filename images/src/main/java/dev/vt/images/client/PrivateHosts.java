@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The registries that may have private addresses: entries are {@code host}, {@code host:port} or a CIDR range. Immutable. */
+/** The hosts that may have private addresses: entries are {@code host}, {@code host:port} or a CIDR range. Immutable. */
 public final class PrivateHosts {
     private record Range(InetAddress base, int length) {
         boolean contains(InetAddress address) {
@@ -26,7 +26,7 @@ public final class PrivateHosts {
     private final List<Range> ranges = new ArrayList<>();
 
     /** A malformed entry allows nothing. */
-    PrivateHosts(Collection<String> entries) {
+    public PrivateHosts(Collection<String> entries) {
         entries.forEach(this::add);
     }
 
@@ -52,11 +52,11 @@ public final class PrivateHosts {
         }
     }
 
-    boolean allows(RegistryHost host) {
+    public boolean allows(RegistryHost host) {
         return names.contains(host.name()) || hosts.contains(host);
     }
 
-    boolean allows(InetAddress address, int port) {
+    public boolean allows(InetAddress address, int port) {
         return allows(RegistryHost.of(address, port)) || ranges.stream().anyMatch(range -> range.contains(address));
     }
 }

@@ -1,6 +1,7 @@
 package dev.vt.control.cluster.config;
 
 import dev.vt.control.cluster.config.section.AcmeSection;
+import dev.vt.control.cluster.config.section.AlertsSection;
 import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.config.section.CertificatesSection;
 import dev.vt.control.cluster.config.section.DetectionSection;
@@ -34,7 +35,8 @@ public record ClusterConfig(
         CertificatesSection certificates,
         AcmeSection acme,
         LimitsSection limits,
-        SitesSection sites) {
+        SitesSection sites,
+        AlertsSection alerts) {
     /** The configuration before any revision is set. */
     public static final ClusterConfig DEFAULT = ConfigSchema.defaults();
 }

@@ -100,10 +100,8 @@ final class ConfigRules {
                         null)));
         addresses(out, network.ipv4Pool(), "network.ipv4_pool");
         addresses(out, network.ipv4Excluded(), "network.ipv4_excluded");
-        config.registry().privateHosts().stream()
-                .filter(each -> !PrivateHosts.isValid(each))
-                .forEach(each -> out.add(new Violation(
-                        "invalid", "registry.private_hosts", each + " is not a host, host:port or CIDR range", null)));
+        privateHosts(out, config.registry().privateHosts(), "registry.private_hosts");
+        privateHosts(out, config.alerts().privateHosts(), "alerts.private_hosts");
         EdgeSection edge = config.edge();
         notAfter(out, edge.connectTimeout(), edge.connectWithin(), "edge.connect_timeout_ms", "edge.connect_within_ms");
         notAfter(out, edge.ejectFor(), edge.ejectMax(), "edge.eject_for_seconds", "edge.eject_max_seconds");
@@ -136,6 +134,13 @@ final class ConfigRules {
         SitesSection sites = config.sites();
         notAfter(out, sites.jobSilence(), sites.jobTimeout(), "sites.job_silence_minutes", "sites.job_timeout_minutes");
         return out;
+    }
+
+    private static void privateHosts(List<Violation> out, List<String> entries, String path) {
+        entries.stream()
+                .filter(each -> !PrivateHosts.isValid(each))
+                .forEach(each -> out.add(
+                        new Violation("invalid", path, each + " is not a host, host:port or CIDR range", null)));
     }
 
     private static void addresses(List<Violation> out, List<String> ranges, String path) {

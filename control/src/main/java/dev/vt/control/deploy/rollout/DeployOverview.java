@@ -48,6 +48,10 @@ record DeployOverview(Deploys deploys, GroupStatuses processes) {
                         .ofEnv(Objects.requireNonNull(env.id()))
                         .forEach(process -> problem(
                                         env, process, !newest.status().isFinal())
+                                .map(problem -> process.unknown().isEmpty()
+                                        ? problem
+                                        : problem.causedByNode(
+                                                process.unknown().getFirst().nodeName()))
                                 .ifPresent(problems::add));
             }
         }

@@ -143,12 +143,11 @@ final class ClusterChecks {
         List<Check> found = new ArrayList<>();
         facts.members().items().stream()
                 .filter(member -> member.kind() == ClusterMembers.Kind.SERVER && member.state() != MemberState.ALIVE)
-                .forEach(
-                        member -> found.add(
-                                Check.warn(
-                                        "ports",
-                                        "gossip does not reach server " + member.name(),
-                                        "start or upgrade the server, and open its gossip ports, for example: ufw allow 7403:7404/udp")));
+                .forEach(member -> found.add(Check.warn(
+                                "ports",
+                                "gossip does not reach server " + member.name(),
+                                "start or upgrade the server, and open its gossip ports, for example: ufw allow 7403:7404/udp")
+                        .about(Subject.Kind.SERVER, member.name())));
         for (NodeFacts node : heard(facts)) {
             if (!node.hasAddress()) {
                 found.add(Check.warn(

@@ -22,6 +22,8 @@ public record Signature(
         LIST,
         /** Returns the record and a receipt, with status 201 if it was created. */
         CREATE,
+        /** Like {@link #CREATE}, but the response may also have a one-time secret. */
+        CREATE_WITH_SECRET,
         /** Returns the record and a receipt. */
         UPDATE,
         /** Like {@link #UPDATE}, but the body is a JSON Merge Patch of the request record. */

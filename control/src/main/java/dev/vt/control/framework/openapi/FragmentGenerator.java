@@ -68,10 +68,11 @@ public final class FragmentGenerator {
             case STREAM -> stream(record);
             case LIST -> response("One page of results", page(record));
             case CREATE, UPDATE, MERGE_PATCH, START, START_MERGE_PATCH -> mutation(record);
+            case CREATE_WITH_SECRET -> mutationWithSecret(record);
             case DELETE -> response("The receipt of the deletion", schemas.reference("NoResource"));
         };
         ObjectNode statuses = operation.putObject("responses").set("200", success);
-        if (signature.kind() == Signature.Kind.CREATE) {
+        if (signature.kind() == Signature.Kind.CREATE || signature.kind() == Signature.Kind.CREATE_WITH_SECRET) {
             statuses.set("201", success);
         } else if (signature.kind() == Signature.Kind.START || signature.kind() == Signature.Kind.START_MERGE_PATCH) {
             statuses.set("202", success);
@@ -95,12 +96,23 @@ public final class FragmentGenerator {
 
     private ObjectNode mutation(Class<?> record) {
         String name = name(record) + "Mutation";
-        ObjectNode schema =
-                pair("resource", SchemaGenerator.orNull(component(record)), "receipt", schemas.reference("Receipt"));
+        ObjectNode schema = resourceAndReceipt(record);
         if (!definedElsewhere(record)) {
             responses.set(name, response("The resource and the receipt", schema));
         }
         return Json.object().put("$ref", "#/components/responses/" + name);
+    }
+
+    private ObjectNode mutationWithSecret(Class<?> record) {
+        ObjectNode schema = resourceAndReceipt(record);
+        ObjectNode secret = schema.withObjectProperty("properties").putObject("secret");
+        secret.putArray("type").add("string").add("null");
+        secret.put("description", "Shown only once; null in an idempotent replay.");
+        return response("The resource, the receipt, and the resource's secret if it has one", schema);
+    }
+
+    private ObjectNode resourceAndReceipt(Class<?> record) {
+        return pair("resource", SchemaGenerator.orNull(component(record)), "receipt", schemas.reference("Receipt"));
     }
 
     private ObjectNode component(Class<?> record) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param summary what is wrong; it names the subject, unless that is an environment
  * @param detail the cause; null if the summary says all that is known
  * @param fix a {@code vt} command without target flags, or a change to make
+ * @param causedBy another resource whose failure explains it; problems with the same one share an alert
  */
 public record ActiveProblem(
         Severity severity,
@@ -17,7 +18,8 @@ public record ActiveProblem(
         Subject subject,
         String summary,
         @Nullable String detail,
-        String fix) {
+        String fix,
+        @Nullable Subject causedBy) {
     /** How long a failed one-off operation counts as a problem, because nothing obliges a user to repeat it. */
     public static final Duration FAILURE_SHOWN_FOR = Duration.ofDays(1);
 
@@ -27,6 +29,16 @@ public record ActiveProblem(
         ERROR,
         /** Something is degraded, or will break. */
         WARNING
+    }
+
+    public ActiveProblem(
+            Severity severity, String code, Subject subject, String summary, @Nullable String detail, String fix) {
+        this(severity, code, subject, summary, detail, fix, null);
+    }
+
+    public ActiveProblem causedByNode(String nodeName) {
+        return new ActiveProblem(
+                severity, code, subject, summary, detail, fix, Subject.inCluster(Subject.Kind.NODE, null, nodeName));
     }
 
     public static ActiveProblem error(

@@ -26,6 +26,7 @@ public record Subject(Kind kind, @Nullable String id, String name, Owner owner) 
         TEMPLATE,
         ENV,
         VOLUME,
+        ALERT_CHANNEL,
         SITE_HOST,
         SITE_ENV,
         /** Several sites of an org. */

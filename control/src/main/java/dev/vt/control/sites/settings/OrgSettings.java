@@ -1,6 +1,7 @@
 package dev.vt.control.sites.settings;
 
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.SealedRecords;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.sites.vault.SiteVault;
@@ -69,6 +70,11 @@ public final class OrgSettings {
         } else {
             vault.put(draft, vaultKey(orgId), credentials);
         }
+    }
+
+    /** Describes all records of the vault, including those of other packages. */
+    SealedRecords sealedRecords() {
+        return vault.records();
     }
 
     private static String vaultKey(String orgId) {

@@ -18,7 +18,6 @@ import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.SealedRecords;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.iam.audit.Audit;
-import dev.vt.control.sites.vault.SiteVault;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Owner;
@@ -67,7 +66,7 @@ public final class SettingsFeature implements Feature {
 
     @Override
     public List<SealedRecords> sealedRecords() {
-        return List.of(SiteVault.RECORDS);
+        return List.of(settings.sealedRecords());
     }
 
     @Override

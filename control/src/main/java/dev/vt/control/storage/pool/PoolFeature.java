@@ -75,7 +75,7 @@ public final class PoolFeature implements Feature {
                 Access.operator("vms:read"),
                 () -> pools.all().stream()
                         .flatMap(node -> node.pools().stream())
-                        .flatMap(pool -> pool.problem().stream())
+                        .flatMap(pool -> pool.problem().map(problem -> problem.causedByNode(pool.nodeName())).stream())
                         .toList()));
     }
 

@@ -53,7 +53,8 @@ class ConfigSchemaTest {
                         "certificates",
                         "acme",
                         "limits",
-                        "sites");
+                        "sites",
+                        "alerts");
     }
 
     @Test

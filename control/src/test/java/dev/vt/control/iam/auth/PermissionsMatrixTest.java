@@ -83,6 +83,8 @@ class PermissionsMatrixTest {
 
     /** Likewise, for the types that belong to the org itself. */
     private static final Map<String, String> ORG_ID_PREFIXES = Map.ofEntries(
+            Map.entry("alert", "alrt"),
+            Map.entry("alert_channel", "achn"),
             Map.entry("site_host", "shost"),
             Map.entry("site", "site"),
             Map.entry("site_env", "senv"),
@@ -398,7 +400,7 @@ class PermissionsMatrixTest {
         }
         ORG_ID_PREFIXES.forEach((type, prefix) -> {
             String id = prefix + "_" + "1".repeat(26);
-            String event = type + (type.equals("job") ? ".queued" : ".created");
+            String event = type + Map.of("job", ".queued", "alert", ".opened").getOrDefault(type, ".created");
             append(Owner.org(server.orgId()), type, id, event, sample(type, event));
             out.put(type + "_id", id);
         });

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.api.node.VolumeJob;
-import dev.vt.api.proto.JobStatus;
 import dev.vt.control.sites.remote.Failure;
 import dev.vt.control.testing.FakeHosts;
 import dev.vt.control.testing.People;
@@ -18,9 +16,6 @@ import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestSites;
 import dev.vt.kernel.Json;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -122,37 +117,17 @@ class OverviewFeatureTest {
                     shop.client().post(volume + "/backups", Json.object()).id();
             assertThat(awaitItem(OPERATIONS, "id", failed).at("/target/name").asText())
                     .isEqualTo("data");
-            finishBackup(node, "failed", "store_full");
+            node.finishBackup("failed", "store_full");
             JsonNode problem = awaitItem(PROBLEMS, "code", "volume_backup_failed");
             assertThat(problem.path("severity").asText()).isEqualTo("error");
             assertThat(problem.path("detail").asText()).contains("store_full");
 
             shop.client().post(volume + "/backups", Json.object());
-            finishBackup(node, "succeeded", "");
+            node.finishBackup("succeeded", "");
             await(
                     "no problem",
                     () -> items(PROBLEMS, "code", "volume_backup_failed").isEmpty());
         }
-    }
-
-    private static void finishBackup(TestNode node, String status, String reason) {
-        finish(
-                node,
-                VolumeJob.Kind.SNAPSHOT,
-                JobStatus.newBuilder().setStatus("succeeded").setConsistency("crash"));
-        finish(
-                node,
-                VolumeJob.Kind.BACKUP,
-                JobStatus.newBuilder().setStatus(status).setReasonCode(reason).setPlaintextSha256("a".repeat(64)));
-    }
-
-    private static void finish(TestNode node, VolumeJob.Kind kind, JobStatus.Builder result) {
-        Supplier<Optional<VolumeJob>> job = () -> Objects.requireNonNull(node.plan()).jobs().stream()
-                .filter(each -> each.kind() == kind)
-                .findFirst();
-        await("a planned " + kind, () -> job.get().isPresent());
-        node.reportJob(result.setJobId(job.get().orElseThrow().jobId()).setSizeBytes(1L << 30));
-        await("the end of the " + kind, () -> job.get().isEmpty());
     }
 
     private JsonNode awaitItem(String list, String field, String value) {

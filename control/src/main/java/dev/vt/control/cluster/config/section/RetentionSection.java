@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param workloadLogs the initial log retention of a new environment
  * @param deletedBackups how long the backups of a deleted volume or VM are retained
  * @param credentials how long tokens, sessions and enrollment tokens are retained after they expire
- * @param history how long stopped instances, ended exec sessions, and finished operations on VMs and volumes are
+ * @param history how long stopped instances, ended exec sessions, resolved alerts, and finished operations on VMs and volumes are
  *     retained
  */
 public record RetentionSection(

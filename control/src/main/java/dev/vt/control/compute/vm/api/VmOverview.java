@@ -9,6 +9,7 @@ import dev.vt.control.compute.vm.VmProtection;
 import dev.vt.control.compute.vm.VmViews;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vm.state.VmStatus;
+import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.overview.OverviewSource;
@@ -49,6 +50,7 @@ record VmOverview(StateReader state, Vms vms, VmOperations operations, Clock clo
         Map<String, ClusterCondition> outages = new HashMap<>();
         Stream.concat(views.unavailable().stream(), views.waitingRestarts().stream())
                 .forEach(condition -> outages.putIfAbsent(Objects.requireNonNull(condition.resourceId()), condition));
+        Map<String, NodeOutage> nodes = NodeOutage.all(handle);
         List<ActiveProblem> problems = new ArrayList<>();
         for (Vm vm : Vms.all(handle)) {
             if (vm.row().deleted() || vm.definition().isTemplate()) {
@@ -58,8 +60,11 @@ record VmOverview(StateReader state, Vms vms, VmOperations operations, Clock clo
             if (outage == null) {
                 status(vm, views.ha(vm)).ifPresent(problems::add);
             } else {
-                problems.add(ActiveProblem.error(
-                        outage.code(), subject(vm), outage.detail(), null, "vt vms describe " + vm.name()));
+                ActiveProblem problem = ActiveProblem.error(
+                        outage.code(), subject(vm), outage.detail(), null, "vt vms describe " + vm.name());
+                NodeOutage node =
+                        vm.place() == null ? null : nodes.get(vm.place().nodeId());
+                problems.add(node == null ? problem : problem.causedByNode(node.nodeName()));
             }
             backups(vm, vms.protection(handle, vm)).ifPresent(problems::add);
         }
