@@ -18,6 +18,7 @@ export function clusterPages(org: string): string[] {
     'networks',
     'placement',
     'health',
+    'alerts',
     'recovery',
     'nodes',
     'servers',
@@ -30,7 +31,7 @@ export function clusterPages(org: string): string[] {
   ];
   return [
     ...cluster.map((page) => `/cluster/${page}`),
-    ...['members', 'service-principals', 'audit'].map((page) => `/orgs/${encodeURIComponent(org)}/${page}`),
+    ...['alerts', 'members', 'service-principals', 'audit'].map((page) => `/orgs/${encodeURIComponent(org)}/${page}`),
     '/account/profile',
     '/account/tokens',
   ];
