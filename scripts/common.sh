@@ -29,6 +29,7 @@ need_packages() {
       lint) wanted+=(shellcheck mypy pyflakes3 python3-typeshed python3-jinja2 python3-dnspython ansible-lint php-codesniffer php-xml) ;;
       python) wanted+=(python3 python3-pytest python3-jinja2 python3-pymysql php-cli) ;;
       sitehost) wanted+=(mmdebstrap systemd-container apt-utils debian-archive-keyring zip unzip procps ansible-core openssh-client python3-dnspython) ;;
+      compose) wanted+=(podman podman-compose netavark aardvark-dns iptables runc) ;;
       stock) wanted+=(mmdebstrap libnss3-tools) ;;
       routes) wanted+=(mmdebstrap unbound npm python3-grpcio) ;;
       monitoring) wanted+=(prometheus python3) ;;

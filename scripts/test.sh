@@ -148,6 +148,18 @@ stage_routes() {
   e2e/routes.sh
 }
 
+stage_stacks() {
+  need_packages stock compose
+  build_all
+  e2e/stacks.sh up launch restarts export without_vt
+}
+
+stage_stacks_apply() {
+  need_packages stock
+  build_all
+  e2e/stacks.sh up launch export empty_cluster apply drift settings prune
+}
+
 stage_sites_tools() {
   need_packages sitehost browser
   build_all

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # samples/images/build.sh NAME...: builds images of Debian packages, as people bring them, as tags of the OCI layout guest/build/samples/images:
-# nginx, postgres, redis, java, chat, and stock_db and stock_web of samples/stock. They share their first layer. Needs root, mmdebstrap, umoci and a mirror of Debian.
+# nginx, postgres, redis, java, node, chat, and stock_db and stock_web of samples/stock. They share their first layer.
+# Needs root, mmdebstrap, umoci and a mirror of Debian.
 set -euo pipefail
 # Building mounts parts of this machine below a directory that is removed afterwards, whatever happens: nobody else's /dev/shm is in reach
 # of that, because all of it is in a mount namespace of its own.
@@ -84,6 +85,8 @@ chat() {
   npm ci --silent --omit=dev --prefix "$1/srv/chat"
 }
 
+node() { packages nodejs node-pg node-redis "$1"; }
+
 redis() { packages redis-server "$1"; }
 
 java() {
@@ -119,6 +122,7 @@ for name in "$@"; do
       config stock_web --config.user www-data --config.workingdir /srv --config.cmd sh --config.cmd -c \
         --config.cmd 'exec gunicorn --bind "0.0.0.0:$PORT" --threads 4 --timeout 120 --error-logfile /dev/stderr app:application'
       ;;
+    node) config node --config.cmd node ;;
     redis)
       config redis --config.exposedports 6379/tcp --config.user redis --config.workingdir /var/lib/redis --config.entrypoint redis-server \
         --config.cmd --bind --config.cmd '* -::*' --config.cmd --protected-mode --config.cmd no
