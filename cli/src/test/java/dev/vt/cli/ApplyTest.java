@@ -179,4 +179,25 @@ class ApplyTest {
                     .noneMatch(name -> name.matches("out|.export.*"));
         }
     }
+
+    @Test
+    void aPolicyIsPrunedBeforeTheEnvironmentThatItAdmits() throws IOException {
+        String staging = Fixtures.ENV.replace("7923", "7924");
+        String cascade = O + "/envs/" + staging + "/deletion";
+        declare(ROUTE);
+        api.on("GET " + APP + "/envs", page(Fixtures.env(), Fixtures.env(staging, "staging", false)))
+                .on("GET " + O + "/envs/" + staging, Fixtures.env(staging, "staging", false))
+                .on(
+                        "GET " + E + "/network-policies",
+                        page(Fixtures.networkPolicy()
+                                .replace("\"from_env_id\":\"" + Fixtures.ENV, "\"from_env_id\":\"" + staging)))
+                .on("GET " + cascade, "{\"steps\": []}");
+        GoldenCases.changed(
+                api, "DELETE " + O + "/network-policies/" + Fixtures.POLICY, "network_policies.delete", "null");
+        GoldenCases.changed(api, "POST " + cascade, "envs.delete_cascade", "null");
+
+        assertThat(vt("apply --prune --yes").exit()).isZero();
+        assertThat(changes())
+                .containsExactly("DELETE /network-policies/" + Fixtures.POLICY, "POST /envs/" + staging + "/deletion");
+    }
 }

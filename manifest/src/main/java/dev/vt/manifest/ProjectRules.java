@@ -109,6 +109,7 @@ final class ProjectRules {
                         .flatMap(key -> route.any(key).stream())
                         .forEach(value -> findings.add(E_VALUE, value.at(), "needs kind = \"http\""));
             }
+            RouteRules.checkAllowList(route, findings);
             String address = hostname.orElse("") + ":" + RouteRules.listenPort(route)
                     + RouteRules.normalPrefix(
                             route.text("path_prefix").map(Text::value).orElse(""));

@@ -97,12 +97,7 @@ final class RouteRules {
         route.any("strip_prefix")
                 .filter(value -> route.isTrue("strip_prefix") && !hasPrefix)
                 .ifPresent(value -> findings.add(E_VALUE, value.at(), "needs a path_prefix, such as \"/api\""));
-        route.texts("allow").stream()
-                .filter(entry -> !AddressBlock.isValid(entry.value()))
-                .forEach(entry -> findings.add(
-                        E_VALUE,
-                        entry.at(),
-                        "must be an address or a CIDR block, such as 192.0.2.0/24 or 2001:db8::/32"));
+        checkAllowList(route, findings);
         route.text("proxy_protocol")
                 .filter(value -> !value.value().equals("off"))
                 .ifPresent(
@@ -202,5 +197,14 @@ final class RouteRules {
         } else {
             names.put(name, route.at());
         }
+    }
+
+    static void checkAllowList(Fields route, Findings findings) {
+        route.texts("allow").stream()
+                .filter(entry -> !AddressBlock.isValid(entry.value()))
+                .forEach(entry -> findings.add(
+                        E_VALUE,
+                        entry.at(),
+                        "must be an address or a CIDR block, such as 192.0.2.0/24 or 2001:db8::/32"));
     }
 }

@@ -74,6 +74,7 @@ class ProjectFileTest {
                     shared_secrets = { A = 'db/prod' }                       | does not declare that environment
                     egress = { mode = 'none', allow = ['192.0.2.0/24:443'] } | allow needs mode
                     routes = [{ process = 'web', port = 80 }]                | hostname is required
+                    routes = [{ kind = 'http', hostname = 'a.example', process = 'web', port = 80, allow = ['office'] }] | CIDR block
                     routes = [{ kind = 'tcp_raw', listen_port = 81, process = 'web', port = 80, sticky = true }] | needs kind
                     """)
     void aMistakeIsReportedAtItsLine(String line, String expected) {

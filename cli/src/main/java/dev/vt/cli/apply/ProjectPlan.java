@@ -23,7 +23,9 @@ final class ProjectPlan {
         /** What refers to deployed processes, such as routes. */
         PROCESSES,
         /** Deletions come last, so that a failure before them loses nothing. */
-        CLEANUP
+        CLEANUP,
+        /** Apps and environments, whose deletion also removes the policies that refer to them. */
+        CASCADES
     }
 
     private final boolean prune;

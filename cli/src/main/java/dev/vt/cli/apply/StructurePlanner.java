@@ -106,7 +106,7 @@ final class StructurePlanner implements ResourcePlanner {
                 .map(step -> Change.delete(step.kind(), step.name(), step.note()))
                 .toList();
         plan.addUndeclared(
-                Phase.CLEANUP,
+                Phase.CASCADES,
                 new Step(
                         Change.delete(resource.kind(), resource.name(), ""),
                         contents,

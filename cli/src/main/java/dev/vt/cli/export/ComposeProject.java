@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** Converts one environment to a Compose file and the files that it mounts. Pure. */
 final class ComposeProject {
     static final String FILE = "compose.yaml";
+    static final String PRIVATE = "rw-------";
+    private static final String READABLE = "rw-r--r--";
 
     /** Compose reads it automatically. It holds the secret values, so that {@link #FILE} can be shared. */
     private static final String OVERRIDE = "compose.override.yaml";
@@ -48,7 +50,8 @@ final class ComposeProject {
     /** @param archived whether {@code volumes/<volume>.tar} exists */
     record Mount(String volume, String process, String path, boolean readOnly, boolean archived) {}
 
-    record Output(byte[] content, boolean executable) {}
+    /** @param mode as {@code ls} shows it */
+    record Output(byte[] content, String mode) {}
 
     private final Input input;
     private final EffectiveManifest manifest;
@@ -216,10 +219,10 @@ final class ComposeProject {
         return variables;
     }
 
-    /** The manifest's rules keep {@code ..} out of the path. */
+    /** Any user of the container may need the file, whatever the umask is. The manifest's rules keep {@code ..} out of the path. */
     private Map<String, Object> file(ProcessSpec process, String path, byte[] content, boolean executable) {
         String source = "files/" + process.name() + path;
-        files.put(source, new Output(content, executable));
+        files.put(source, new Output(content, executable ? "rwxr-xr-x" : READABLE));
         return bind(source, path, false);
     }
 
@@ -309,6 +312,6 @@ final class ComposeProject {
     }
 
     private void text(String path, String content) {
-        files.put(path, new Output(content.getBytes(UTF_8), false));
+        files.put(path, new Output(content.getBytes(UTF_8), path.equals(OVERRIDE) ? PRIVATE : READABLE));
     }
 }

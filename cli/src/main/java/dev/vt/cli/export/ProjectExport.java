@@ -15,6 +15,8 @@ import dev.vt.manifest.ProjectFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -137,7 +139,9 @@ final class ProjectExport {
         List<String> secretNames = reader.secrets(env.id()).names();
         Optional<Map<String, byte[]>> values = source.secrets().filter(found -> !found.isEmpty());
         if (values.isPresent()) {
-            write(source.directory() + "/secrets.env", ComposeProject.secretsFile(values.get()));
+            setMode(
+                    write(source.directory() + "/secrets.env", ComposeProject.secretsFile(values.get())),
+                    ComposeProject.PRIVATE);
         } else if (!secretNames.isEmpty()) {
             warn(source, "only the names of its secrets are exported; --with-secrets adds the values");
         }
@@ -244,9 +248,7 @@ final class ProjectExport {
         for (var file : compose.files().entrySet()) {
             Path path = write(
                     source.directory() + "/" + file.getKey(), file.getValue().content());
-            if (file.getValue().executable() && !path.toFile().setExecutable(true, false)) {
-                throw new IOException("cannot change the mode of " + path);
-            }
+            setMode(path, file.getValue().mode());
         }
         composeFiles.add(source.directory() + "/" + ComposeProject.FILE);
         compose.omissions().forEach(omission -> warn(source, omission));
@@ -299,6 +301,13 @@ final class ProjectExport {
         Path file = root.resolve(relative);
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
         return Files.write(file, content);
+    }
+
+    private static void setMode(Path file, String mode) throws IOException {
+        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+        if (view != null) {
+            view.setPermissions(PosixFilePermissions.fromString(mode));
+        }
     }
 
     private void warn(Source source, String warning) {
