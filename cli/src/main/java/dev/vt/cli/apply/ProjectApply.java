@@ -107,7 +107,7 @@ public final class ProjectApply {
                 run(step, done);
             }
             if (wait.isRequested()) {
-                state.declared.stream().filter(env -> env.manifest() != null).forEach(this::awaitConvergence);
+                state.declared.stream().filter(this::hasProcesses).forEach(this::awaitConvergence);
             }
         } catch (RolloutException e) {
             return report(done, e.result, "the rollout of " + e.getMessage() + " has not succeeded; ");
@@ -138,6 +138,11 @@ public final class ProjectApply {
             session.target().select(state.id(env.reference()));
             require(env, DeployWait.follow(session, wait, deploy.id(), response.number("receipt.event_id")));
         }
+    }
+
+    /** A change of scale or secrets starts instances, whether or not the file manages the manifest. */
+    private boolean hasProcesses(DeclaredEnv env) {
+        return !state.reader.scales(state.id(env.reference())).isEmpty();
     }
 
     /** Also covers an environment without changes, whose last deploy may have failed. */
