@@ -1,5 +1,7 @@
 package dev.vt.control.sites.uptime;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ResourceQueries;
@@ -55,14 +57,16 @@ public final class Uptimes extends ResourceQueries<UptimeCheck> implements EnvLi
     }
 
     List<SiteUptime> of(List<SiteEnv> production) {
-        Map<String, UptimeCheck> checks = checks();
         Map<String, Results> results = new HashMap<>();
+        production.forEach(env -> results.computeIfAbsent(env.orgId(), this::results));
+        // Read last: a result must not be shown without the outage that was recorded with it.
+        Map<String, UptimeCheck> checks = checks();
         Instant now = clock.instant();
         return production.stream()
                 .map(env -> SiteUptime.of(
                         env,
                         checks.get(env.id()),
-                        results.computeIfAbsent(env.orgId(), this::results).of(env),
+                        requireNonNull(results.get(env.orgId())).of(env),
                         now))
                 .toList();
     }
