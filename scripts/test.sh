@@ -160,6 +160,13 @@ stage_stacks_apply() {
   e2e/stacks.sh up launch export empty_cluster apply drift settings prune
 }
 
+stage_postgres() {
+  need_packages images browser
+  command -v micromamba >/dev/null || die "this stage needs micromamba, which installs PostgreSQL 17 and 18"
+  build_all
+  e2e/postgres.sh
+}
+
 stage_sites_tools() {
   need_packages sitehost browser
   build_all

@@ -2,6 +2,7 @@
 # samples/images/build.sh NAME...: builds images of Debian packages, as people bring them, as tags of the OCI layout guest/build/samples/images:
 # nginx, postgres, redis, java, node, chat, and stock_db and stock_web of samples/stock. They share their first layer.
 # Needs root, mmdebstrap, umoci and a mirror of Debian.
+# postgres17 and postgres18 are from conda-forge, and need micromamba.
 set -euo pipefail
 # Building mounts parts of this machine below a directory that is removed afterwards, whatever happens: nobody else's /dev/shm is in reach
 # of that, because all of it is in a mount namespace of its own.
@@ -67,6 +68,14 @@ postgres() {
   install -m 755 "$here/postgres-start" "$1/usr/local/bin/postgres-start"
 }
 
+conda_postgres() { # VERSION ROOT
+  micromamba create -y -q -p "$2/opt/postgresql" --relocate-prefix /opt/postgresql --always-copy --override-channels -c conda-forge "postgresql=$1" >&2
+  rm -rf "$2"/opt/postgresql/{include,conda-meta,share/doc,share/man} "$2"/opt/postgresql/lib/*.a
+  chroot "$2" useradd --system --uid 999 --user-group postgres
+}
+postgres17() { conda_postgres 17 "$1"; }
+postgres18() { conda_postgres 18 "$1"; }
+
 stock_db() {
   postgres "$1"
   rm "$1/usr/local/bin/postgres-start"
@@ -112,6 +121,7 @@ for name in "$@"; do
       config postgres --config.exposedports 5432/tcp --config.user postgres --config.env PGDATA=/var/lib/postgresql/data \
         --config.env PATH=/usr/lib/postgresql/bin:/usr/local/bin:/usr/bin:/bin --config.cmd postgres-start
       ;;
+    postgres1[78]) config "$name" --config.env PATH=/opt/postgresql/bin:/usr/local/bin:/usr/bin:/bin --config.env "PG_MAJOR=${name#postgres}" --config.cmd postgres ;;
     stock_db)
       config stock_db --config.exposedports 5432/tcp --config.env PGDATA=/var/lib/postgresql/data --config.volume /var/lib/postgresql/data \
         --config.env PATH=/usr/lib/postgresql/bin:/usr/local/bin:/usr/bin:/bin --config.stopsignal SIGINT \

@@ -110,6 +110,8 @@ async function applyPlan(page: Page, action: 'Deploy' | 'Roll back') {
 /** Returns the paths of the area's pages whose URLs contain no ids. */
 export function appPages(org: string, app: string, env: string, project = 'default'): string[] {
   const base = `/orgs/${org}/apps/${project}/${app}/${env}`;
-  const orgPages = ['apps', 'apps/launch', 'projects', 'volumes', 'running'].map((page) => `/orgs/${org}/${page}`);
+  const orgPages = ['apps', 'apps/launch', 'projects', 'volumes', 'databases', 'running'].map(
+    (page) => `/orgs/${org}/${page}`,
+  );
   return [...orgPages, base, ...TABS.map((tab) => `${base}/${tab}`)];
 }

@@ -40,6 +40,7 @@ abstract class GoldenCases {
                 new OverviewGoldens(),
                 new AlertGoldens(),
                 new VolumeGoldens(),
+                new PostgresGoldens(),
                 new VmGoldens(),
                 new DiskGoldens(),
                 new SiteGoldens(),

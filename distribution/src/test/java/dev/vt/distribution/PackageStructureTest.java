@@ -38,6 +38,7 @@ class PackageStructureTest {
             "storage",
             "network",
             "deploy",
+            "postgres",
             "sites",
             "alerts",
             "server");

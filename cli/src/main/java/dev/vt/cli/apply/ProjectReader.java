@@ -92,7 +92,34 @@ public final class ProjectReader {
                 .findFirst();
     }
 
+    /** Leaves out the apps of managed databases, which only {@code vt postgres} changes. */
     public List<Named> apps(String projectId) {
+        List<Named> all = allApps(projectId);
+        List<String> managed = databaseApps(projectId, all);
+        return all.stream().filter(app -> !managed.contains(app.name())).toList();
+    }
+
+    /** Returns the names of the apps that run the project's managed databases. */
+    public List<String> databaseApps(String projectId) {
+        return databaseApps(projectId, allApps(projectId));
+    }
+
+    /** Asks only if an app may be one, because older servers have no databases. */
+    private List<String> databaseApps(String projectId, List<Named> apps) {
+        record Database(String serverApp) {}
+        if (apps.stream().noneMatch(app -> app.name().startsWith("pg-"))) {
+            return List.of();
+        }
+        return list(
+                        ApiClient.path(session.target().orgPath() + "/databases", "project_id", projectId),
+                        "databases",
+                        Database.class)
+                .stream()
+                .map(Database::serverApp)
+                .toList();
+    }
+
+    private List<Named> allApps(String projectId) {
         return list(ApiClient.path(session.target().orgPath() + "/apps", "project_id", projectId), "apps", Named.class);
     }
 
@@ -109,7 +136,7 @@ public final class ProjectReader {
     Optional<Env> env(String reference) {
         List<String> names = List.of(reference.split("/"));
         return project(names.get(0)).stream()
-                .flatMap(project -> apps(project.id()).stream())
+                .flatMap(project -> allApps(project.id()).stream())
                 .filter(app -> app.name().equals(names.get(1)))
                 .flatMap(app -> envs(app.id()).stream())
                 .filter(env -> env.name().equals(names.get(2)))

@@ -25,6 +25,7 @@ public final class Names {
             case "site-env" -> "sites envs";
             case "hostname-reservation" -> "routes reservations";
             case "exec-session" -> "instances sessions";
+            case "database" -> "postgres";
             case "job" -> "sites jobs";
             case "policy" -> "placement policies";
             case "endpoint" -> "routes endpoints";

@@ -1,5 +1,7 @@
 package dev.vt.cli.exec;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
@@ -39,6 +41,12 @@ public final class ExecOptions {
             paramLabel = "TEXT",
             description = "Reason to record in the audit log; required in protected environments")
     private @Nullable String reason;
+
+    /** Sets the reason for the audit log, unless the user gave one. */
+    public ExecOptions withDefaultReason(String text) {
+        reason = requireNonNullElse(reason, text);
+        return this;
+    }
 
     /**
      * Runs a remote command.

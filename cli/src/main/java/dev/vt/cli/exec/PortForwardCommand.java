@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(description = "Forward local ports to an instance")
 @SuppressWarnings("NullAway.Init")
-final class PortForwardCommand extends VtCommand {
+public final class PortForwardCommand extends VtCommand {
     private static final int MAX_PORTS = 16;
 
     @Parameters(
@@ -69,9 +70,37 @@ final class PortForwardCommand extends VtCommand {
         if (pairs.isEmpty() || pairs.size() > MAX_PORTS) {
             throw usage("specify 1 to " + MAX_PORTS + " ports, for example 5432 or 15432:5432");
         }
-        String instance = named ? words.getFirst() : ReadyInstance.choose(session, process);
+        return forward(
+                session,
+                address,
+                pairs,
+                reason,
+                named,
+                named ? words::getFirst : () -> ReadyInstance.choose(session, process));
+    }
+
+    /**
+     * Forwards one port of the loopback address until Ctrl-C.
+     *
+     * @param instances returns the instance to use, or fails with {@code target_missing} while there is none
+     */
+    public static int forward(Session session, int local, int remote, String reason, Supplier<String> instances)
+            throws InterruptedException {
+        return forward(session, null, List.of(new Pair(local, remote)), reason, false, instances);
+    }
+
+    /** @param named whether the forwarding ends with its first instance */
+    private static int forward(
+            Session session,
+            @Nullable String address,
+            List<Pair> pairs,
+            @Nullable String reason,
+            boolean named,
+            Supplier<String> instances)
+            throws InterruptedException {
+        String instance = instances.get();
         try (PortForward forward = PortForward.listen(session, address, pairs)) {
-            Doc grant = grant(session, instance, pairs);
+            Doc grant = grant(session, instance, pairs, reason);
             forward.announce();
             while (true) {
                 session.err().println("forwarding to " + instance + "; press Ctrl-C to stop");
@@ -98,8 +127,8 @@ final class PortForwardCommand extends VtCommand {
                                     : "run the command again"));
                 }
                 session.err().println(instance + " is no longer available; looking for another instance");
-                instance = another(session);
-                grant = grant(session, instance, pairs);
+                instance = another(session, instances);
+                grant = grant(session, instance, pairs, reason);
             }
         } catch (ExecutionException e) {
             CliException why = ExecSocket.lost(e.getCause() == null ? e : e.getCause());
@@ -125,7 +154,7 @@ final class PortForwardCommand extends VtCommand {
         throw usage("'" + word + "' is not a port; use REMOTE or LOCAL:REMOTE, for example 15432:5432");
     }
 
-    private Doc grant(Session session, String instance, List<Pair> pairs) {
+    private static Doc grant(Session session, String instance, List<Pair> pairs, @Nullable String reason) {
         Map<String, Object> body = new HashMap<>();
         body.put("ports", pairs.stream().map(Pair::remote).distinct().toList());
         if (reason != null) {
@@ -140,10 +169,10 @@ final class PortForwardCommand extends VtCommand {
                         "forwarding ports of " + instance);
     }
 
-    private String another(Session session) {
+    private static String another(Session session, Supplier<String> instances) {
         while (true) {
             try {
-                return ReadyInstance.choose(session, process);
+                return instances.get();
             } catch (CliException e) {
                 boolean later =
                         e.error().code().equals("target_missing") || e.error().retryable();

@@ -88,6 +88,11 @@ final class ProjectExport {
     }
 
     void write(Named project) throws IOException, InterruptedException {
+        reader.databaseApps(project.id())
+                .forEach(
+                        app -> warnings.add(
+                                app
+                                        + " is a managed database and is not exported; dump it with pg_dump through vt postgres port-forward"));
         // Secrets come first, because the sign-in that permits them may be too old after the downloads.
         Map<Named, List<Source>> sources = new LinkedHashMap<>();
         for (Named app : reader.apps(project.id())) {

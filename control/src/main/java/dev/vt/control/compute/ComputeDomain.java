@@ -11,6 +11,7 @@ import dev.vt.control.compute.exec.ExecFeature;
 import dev.vt.control.compute.exec.ExecRelays;
 import dev.vt.control.compute.exec.ExecServers;
 import dev.vt.control.compute.exec.ExecTarget;
+import dev.vt.control.compute.exec.InstanceCommands;
 import dev.vt.control.compute.ha.FenceHook;
 import dev.vt.control.compute.ha.HaGauges;
 import dev.vt.control.compute.ha.HaReconciler;
@@ -69,6 +70,7 @@ public final class ComputeDomain {
     public final Tasks tasks;
     public final VmReports vmReports;
     public final ExecFeature exec;
+    public final InstanceCommands commands;
     public final UsageFeature usage;
     /** Not among {@link #features}: its projections read the views of later domains, so it is registered last. */
     public final PlacementFeature placement;
@@ -149,6 +151,7 @@ public final class ComputeDomain {
         this.usage =
                 new UsageFeature(fleet.heartbeats, fleet.presence, apps.envs, instances, fleet.nodes, context.clock());
         this.execRelays = new ExecRelays(links);
+        this.commands = new InstanceCommands(execRelays, context.ids());
         this.logs = new LogQueries(links, context.ids());
         this.exec = new ExecFeature(
                 context.mutations(),

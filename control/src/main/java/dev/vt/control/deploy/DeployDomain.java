@@ -27,7 +27,18 @@ public final class DeployDomain {
         return new OpenDeploys();
     }
 
-    public static List<Feature> features(
+    public static List<Feature> features(ClusterDomain cluster, AppsDomain apps, DeployFeature deploys) {
+        return List.of(
+                new LaunchFeature(
+                        apps.apps,
+                        apps.envs,
+                        apps.images,
+                        () -> cluster.committedConfig().edge()),
+                new ImageRetention(cluster, apps.registryContent),
+                deploys);
+    }
+
+    public static DeployFeature deploys(
             ClusterDomain cluster,
             AppsDomain apps,
             ComputeDomain compute,
@@ -36,38 +47,31 @@ public final class DeployDomain {
         ServerContext context = cluster.context;
         Deploys deploys = new Deploys(context.state());
         cluster.metrics.beforeScrape(new DeployGauges(cluster.metrics, context.state()));
-        return List.of(
-                new LaunchFeature(
-                        apps.apps,
-                        apps.envs,
-                        apps.images,
-                        () -> cluster.committedConfig().edge()),
-                new ImageRetention(cluster, apps.registryContent),
-                new DeployFeature(
-                        context.mutations(),
-                        context.state(),
-                        apps.envs,
-                        apps.releases,
+        return new DeployFeature(
+                context.mutations(),
+                context.state(),
+                apps.envs,
+                apps.releases,
+                deploys,
+                apps.desired,
+                apps.scales,
+                network.routes,
+                apps.secrets,
+                storage.volumes,
+                new DeployFeasibility(
+                        context.state(), compute.placement.snapshots(), new SchedulerSettings(cluster.config)),
+                compute.placement.statuses(),
+                compute.tasks,
+                apps.images,
+                apps.registryContent,
+                context.system(),
+                new DeployTelemetry(
+                        cluster.store,
+                        cluster.term,
                         deploys,
-                        apps.desired,
-                        apps.scales,
-                        network.routes,
-                        apps.secrets,
-                        storage.volumes,
-                        new DeployFeasibility(
-                                context.state(), compute.placement.snapshots(), new SchedulerSettings(cluster.config)),
-                        compute.placement.statuses(),
                         compute.tasks,
-                        apps.images,
-                        apps.registryContent,
-                        context.system(),
-                        new DeployTelemetry(
-                                cluster.store,
-                                cluster.term,
-                                deploys,
-                                compute.tasks,
-                                cluster.metrics,
-                                cluster.telemetry,
-                                context.clock())));
+                        cluster.metrics,
+                        cluster.telemetry,
+                        context.clock()));
     }
 }

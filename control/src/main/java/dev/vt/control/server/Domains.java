@@ -17,6 +17,7 @@ import dev.vt.control.deploy.DeployDomain;
 import dev.vt.control.deploy.deletion.DeletionFeature;
 import dev.vt.control.deploy.imageretention.ImageRetention;
 import dev.vt.control.deploy.progress.DeployProgressFeature;
+import dev.vt.control.deploy.rollout.DeployFeature;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.http.Access;
@@ -29,6 +30,7 @@ import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.iam.IamDomain;
 import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.NetworkDomain;
+import dev.vt.control.postgres.PostgresDomain;
 import dev.vt.control.server.browsercli.BrowserCliFeature;
 import dev.vt.control.server.overview.OverviewFeature;
 import dev.vt.control.server.overview.ProblemScanner;
@@ -206,7 +208,10 @@ final class Domains {
         all.addAll(pausedDuringRecovery(compute.features()));
         all.addAll(pausedDuringRecovery(storage.features()));
         all.addAll(network.features(options.dns(), options.plainHttp()));
-        all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, compute, storage, network)));
+        DeployFeature deploys = DeployDomain.deploys(cluster, apps, compute, storage, network);
+        all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, deploys)));
+        all.addAll(pausedDuringRecovery(
+                PostgresDomain.features(cluster, apps, compute, storage, deploys, options.dataDir())));
         all.addAll(sites.features());
         all.add(new BackupPolicyFeature(cluster.context.mutations(), backups));
         all.addAll(pausedDuringRecovery(

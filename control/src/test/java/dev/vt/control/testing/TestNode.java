@@ -301,6 +301,16 @@ public final class TestNode implements AutoCloseable {
         return next(execs);
     }
 
+    /** Waits briefly for an exec session. */
+    public Optional<OpenExec> pollExec() {
+        try {
+            return Optional.ofNullable(execs.poll(100, TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted", e);
+        }
+    }
+
     public OpenLogs nextLogs() {
         return next(logs);
     }

@@ -11,10 +11,9 @@ import dev.vt.control.framework.json.Schema.Name;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
-import dev.vt.control.iam.quota.Dimension;
-import dev.vt.control.iam.quota.Quotas;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -66,15 +65,13 @@ public final class AppFeature extends ResourceFeature<App, AppEvent> {
     }
 
     private void onCreate(Call call, Draft draft, Create body) {
-        add(draft, projects.require(call.org(), body.projectId()), body.name())
-                .require(Quotas.one(call.org().orgId(), Dimension.MAX_APPS))
-                .claimName()
-                .create(new AppEvent.Created(body.name(), body.description()));
+        Apps.create(draft, projects.require(call.org(), body.projectId()), body.name(), body.description());
     }
 
     private void onUpdate(Call call, Draft draft, App app, Settings wanted) {
         if (!wanted.name().equals(app.name())) {
             authorizeRename.accept(call, app.id());
+            Managed.requireUnmanaged(draft, app.key());
         }
         edit(draft, app)
                 .rename(wanted.name())
@@ -83,8 +80,6 @@ public final class AppFeature extends ResourceFeature<App, AppEvent> {
     }
 
     private void onDelete(Call call, Draft draft, App app) {
-        edit(draft, app)
-                .requireNoChildren("env", "the app still has environments")
-                .delete(new AppEvent.Deleted());
+        Apps.delete(draft, app);
     }
 }

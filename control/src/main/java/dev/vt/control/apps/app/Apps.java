@@ -1,7 +1,15 @@
 package dev.vt.control.apps.app;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.vt.control.apps.project.Project;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Edit;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.quota.Dimension;
+import dev.vt.control.iam.quota.Quotas;
+import dev.vt.eventlog.Owner;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +27,25 @@ public final class Apps extends ResourceQueries<App> {
     /** Returns the undeleted apps of a project, oldest first. */
     public List<App> of(String projectId) {
         return select("project_id = ? AND deleted_at IS NULL", projectId);
+    }
+
+    /** Adds the creation of an app to a draft, and returns its owner ids. */
+    public static Owner create(Draft draft, Project project, String name, String description) {
+        draft.id("project", project.id());
+        Edit<AppEvent> edit = App.TYPE
+                .add(draft, AppEvent.CODEC, project.owner(), name)
+                .requireAlive(project.key())
+                .require(Quotas.one(requireNonNull(project.row().orgId()), Dimension.MAX_APPS))
+                .claimName();
+        edit.create(new AppEvent.Created(name, description));
+        return edit.owner();
+    }
+
+    public static void delete(Draft draft, App app) {
+        App.TYPE
+                .edit(draft, AppEvent.CODEC, app)
+                .requireNoChildren("env", "the app still has environments")
+                .delete(new AppEvent.Deleted());
     }
 
     /** Returns the names of these apps by id, including deleted ones. */

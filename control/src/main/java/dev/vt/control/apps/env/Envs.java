@@ -1,8 +1,15 @@
 package dev.vt.control.apps.env;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Edit;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.quota.Dimension;
+import dev.vt.control.iam.quota.Quotas;
+import dev.vt.eventlog.Owner;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +26,25 @@ public final class Envs extends ResourceQueries<Env> {
     /** Returns the undeleted environments of an app, oldest first. */
     public List<Env> of(String appId) {
         return select("app_id = ? AND deleted_at IS NULL", appId);
+    }
+
+    /** Adds a protected environment to the draft that creates its app, and returns its id. */
+    public static String createProtected(Draft draft, Owner app, String name) {
+        Edit<EnvEvent> edit = Env.TYPE
+                .add(draft, EnvEvent.CODEC, app, name)
+                .require(Quotas.one(requireNonNull(app.orgId()), Dimension.MAX_ENVS))
+                .claimName();
+        edit.create(new EnvEvent.Created(name, true));
+        return edit.key().id();
+    }
+
+    public static void delete(Draft draft, Env env) {
+        Env.TYPE
+                .edit(draft, EnvEvent.CODEC, env)
+                .requireNoChildren("route", "the environment still has routes")
+                .requireNoChildren("attachment", "the environment still has attached volumes")
+                .requireNoChildren("volume", "the environment still has volumes")
+                .delete(new EnvEvent.Deleted());
     }
 
     /** Applies {@link Protection#requireAdmin} to each environment of an app. */

@@ -7,16 +7,12 @@ import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Reply;
-import dev.vt.control.framework.resource.Change;
-import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
-import dev.vt.kernel.Json;
 import dev.vt.manifest.Manifest;
 import java.util.List;
 import java.util.Objects;
@@ -88,42 +84,12 @@ final class ReleaseHandlers {
         ImagesOnce resolved = new ImagesOnce(call, reference, manifest);
         return mutations.run(
                 call,
-                draft -> attempt(
-                        draft,
-                        apps.require(call.org(), call.pathParameter("app_id")),
-                        new ReleaseCommand.Create(resolved.get(), manifest)),
+                draft -> {
+                    App app = apps.require(call.org(), call.pathParameter("app_id"));
+                    draft.require(new Precondition.Alive(app.key()), ErrorCode.NOT_FOUND, "the app is deleted");
+                    releases.create(draft, app.owner(), resolved.get(), manifest);
+                },
                 reader(call));
-    }
-
-    private void attempt(Draft draft, App app, ReleaseCommand.Create command) {
-        String digest = command.images().app().imageDigest();
-        String hash = command.manifest().hash();
-        Optional<Release> same = releases.findSame(app.id(), command.images(), command.manifest());
-        String id = same.map(Release::id).orElseGet(() -> draft.newId("rel"));
-        ReleaseDecider.Facts facts = new ReleaseDecider.Facts(
-                same.<ReleaseState>map(r -> new ReleaseState.Released(r.number(), digest, hash))
-                        .orElse(new ReleaseState.Absent()),
-                releases.nextNumber(app.id()),
-                command.images().all().stream()
-                        .mapToInt(image -> Json.bytes(image.imageConfig()).length)
-                        .sum());
-        AggregateKey key = Release.key(id);
-        draft.id("app", app.id()).id("release", id).resource(id);
-        boolean created = draft.decided(
-                ReleaseDecider.decide(new ReleaseState.Absent(), command, facts),
-                event -> ReleaseEvent.CODEC.encode(key, app.owner(), event));
-        if (created) {
-            draft.target(key, 0)
-                    .require(new Precondition.Alive(app.key()), ErrorCode.NOT_FOUND, "the app is deleted")
-                    .race(new Precondition.Claim(
-                            "release_content:" + app.id(),
-                            ReleaseContent.key(command.images(), command.manifest()),
-                            key))
-                    .race(new Precondition.Claim(
-                            "release_number:" + app.id(), Integer.toString(facts.nextNumber()), key))
-                    .created()
-                    .change(new Change("create", "release", id, "v" + facts.nextNumber(), "created", false));
-        }
     }
 
     private ResourceReader reader(Call call) {

@@ -1,9 +1,18 @@
 package dev.vt.control.apps.release;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.Owner;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.Json;
 import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.Manifest;
 import java.util.List;
@@ -109,5 +118,43 @@ public final class Releases {
                 .bindArray("deleted", String.class, deletedApps)
                 .mapTo(String.class)
                 .set();
+    }
+
+    /** Adds a release to the draft, unless the app has one with this content. Returns it as the view will show it. */
+    public Release create(Draft draft, Owner app, ReleaseImages images, Manifest manifest) {
+        String appId = requireNonNull(app.appId());
+        ReleaseCommand.Create command = new ReleaseCommand.Create(images, manifest);
+        String digest = images.app().imageDigest();
+        String hash = manifest.hash();
+        Optional<Release> same = findSame(appId, images, manifest);
+        String id = same.map(Release::id).orElseGet(() -> draft.newId("rel"));
+        ReleaseDecider.Facts facts = new ReleaseDecider.Facts(
+                same.<ReleaseState>map(r -> new ReleaseState.Released(r.number(), digest, hash))
+                        .orElse(new ReleaseState.Absent()),
+                nextNumber(appId),
+                images.all().stream()
+                        .mapToInt(image -> Json.bytes(image.imageConfig()).length)
+                        .sum());
+        AggregateKey key = Release.key(id);
+        draft.id("app", appId).id("release", id).resource(id);
+        boolean created = draft.decided(
+                ReleaseDecider.decide(new ReleaseState.Absent(), command, facts),
+                event -> ReleaseEvent.CODEC.encode(key, app, event));
+        if (created) {
+            draft.target(key, 0)
+                    .race(new Precondition.Claim("release_content:" + appId, ReleaseContent.key(images, manifest), key))
+                    .race(new Precondition.Claim("release_number:" + appId, Integer.toString(facts.nextNumber()), key))
+                    .created()
+                    .change(new Change("create", "release", id, "v" + facts.nextNumber(), "created", false));
+        }
+        AggregateRow row =
+                new AggregateRow(id, app.orgId(), app.projectId(), appId, null, 1, draft.now(), draft.now(), null, 0);
+        return same.orElse(new Release(
+                row,
+                facts.nextNumber(),
+                images,
+                manifest.normalized().path("schema_version").asText(),
+                hash,
+                manifest));
     }
 }

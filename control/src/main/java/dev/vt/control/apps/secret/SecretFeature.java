@@ -42,9 +42,9 @@ public final class SecretFeature implements Feature {
             Consumer<String> outcomes) {
         this.secrets = secrets;
         SecretVault vault = new SecretVault(state, wrapper);
-        OrgFingerprints fingerprints = new OrgFingerprints(state, wrapper, random);
+        SecretWriter writer = new SecretWriter(state, wrapper, random);
         this.handlers = new SecretHandlers(
-                mutations, system, clock, state, envs, secrets, vault, fingerprints, random, desired, outcomes);
+                mutations, system, clock, state, envs, secrets, vault, writer, random, desired, outcomes);
         this.shredder = new SecretShredder(state, system, secrets, vault, used);
     }
 

@@ -19,9 +19,9 @@ import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema;
-import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
+import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
@@ -29,8 +29,6 @@ import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.auth.Permissions;
 import dev.vt.control.iam.token.Tokens;
-import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
@@ -94,7 +92,7 @@ final class SecretHandlers {
     private final Envs envs;
     private final Secrets secrets;
     private final SecretVault vault;
-    private final OrgFingerprints fingerprints;
+    private final SecretWriter writer;
     private final SecureRandom random;
     private final DesiredReleases desired;
     private final Consumer<String> outcomes;
@@ -107,7 +105,7 @@ final class SecretHandlers {
             Envs envs,
             Secrets secrets,
             SecretVault vault,
-            OrgFingerprints fingerprints,
+            SecretWriter writer,
             SecureRandom random,
             DesiredReleases desired,
             Consumer<String> outcomes) {
@@ -118,7 +116,7 @@ final class SecretHandlers {
         this.envs = envs;
         this.secrets = secrets;
         this.vault = vault;
-        this.fingerprints = fingerprints;
+        this.writer = writer;
         this.random = random;
         this.desired = desired;
         this.outcomes = outcomes;
@@ -459,39 +457,10 @@ final class SecretHandlers {
 
     private void attempt(
             Draft draft, Call call, Env env, SecretBundle content, Function<String, SecretCommand> command) {
-        Optional<SecretBundleRow> bundle = secrets.bundle(env.id());
-        SecretState before =
-                secrets.current(env.id()).<SecretState>map(SecretVersion::state).orElse(new SecretState.Absent());
-        String bundleId = bundle.map(b -> b.row().id()).orElseGet(() -> draft.newId("sb"));
-        AggregateKey key = SecretBundleRow.key(bundleId);
-        draft.target(key, bundle.map(b -> b.row().resourceVersion()).orElse(0))
-                .id("env", env.id())
-                .id("secret_bundle", bundleId)
-                .resource(bundleId);
-        try (OrgFingerprints.OrgKey orgKey = fingerprints.key(draft, call.org().orgId());
-                SecretBytes canonical = content.canonical()) {
-            String fingerprint = orgKey.fingerprint(canonical);
-            String versionId = draft.newId("sv");
-            boolean changed = draft.decided(
-                    SecretDecider.decide(before, command.apply(fingerprint), versionId),
-                    event -> SecretEvent.CODEC.encode(key, env.owner(), event));
-            if (changed) {
-                vault.put(
-                        draft,
-                        canonical,
-                        new SealedMaterial.Place(call.org().orgId(), env.id(), bundleId, versionId, fingerprint),
-                        random);
-                draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is deleted")
-                        .race(new Precondition.Claim("secret_bundle_env", env.id(), key))
-                        .id("secret_version", versionId)
-                        .change(Change.update(
-                                "secret_bundle",
-                                bundleId,
-                                env.name(),
-                                content.keys().size() + " variables"));
-                Audit.allowed(draft, call, call.endpoint().operation(), bundleId);
-            }
-        }
+        Managed.requireUnmanaged(draft, env.key());
+        writer.write(draft, env, content, command)
+                .ifPresent(
+                        bundleId -> Audit.allowed(draft, call, call.endpoint().operation(), bundleId));
     }
 
     /** Returns the current values, which are empty before the first version. The caller closes the result. */

@@ -12,10 +12,18 @@ import java.util.Optional;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
-/** The key that protects a backup file: the master key or a passphrase. */
+/** The key that protects a backup file: the master key, the key of a resource, or a passphrase. */
 public sealed interface BackupKey {
     /** The server's master key. */
     record Master(KeyWrapper keys) implements BackupKey {}
+
+    /** A key of {@link Sealing#KEY_BYTES} that belongs to a resource, so that its files outlive a rotation of the master key. */
+    record Raw(byte[] secret) implements BackupKey {
+        @Override
+        public String toString() {
+            return "Raw[redacted]";
+        }
+    }
 
     /**
      * A passphrase.
@@ -56,6 +64,8 @@ public sealed interface BackupKey {
                 out.put("kind", "master_key")
                         .put("master_key_id", keys.primaryKeyId())
                         .put("wrapped", base64(keys.wrap(fileKey, context)));
+            case Raw(byte[] secret) ->
+                out.put("kind", "resource_key").put("wrapped", base64(Sealing.seal(secret, fileKey, context)));
             case Passphrase passphrase -> {
                 byte[] salt = new byte[16];
                 random.nextBytes(salt);
@@ -77,6 +87,10 @@ public sealed interface BackupKey {
             case Master(KeyWrapper keys) ->
                 key.path("kind").asText().equals("master_key")
                         ? Optional.of(keys.unwrap(key.path("master_key_id").asText(), wrapped, context))
+                        : Optional.empty();
+            case Raw(byte[] secret) ->
+                key.path("kind").asText().equals("resource_key")
+                        ? Optional.of(Sealing.open(secret, wrapped, context, "the backup's key"))
                         : Optional.empty();
             case Passphrase passphrase -> {
                 if (!key.path("kind").asText().equals("passphrase")) {

@@ -11,6 +11,7 @@ import dev.vt.control.cluster.config.section.KernelSection;
 import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.cluster.config.section.LogsSection;
 import dev.vt.control.cluster.config.section.NetworkSection;
+import dev.vt.control.cluster.config.section.PostgresSection;
 import dev.vt.control.cluster.config.section.RaftSection;
 import dev.vt.control.cluster.config.section.RegistrySection;
 import dev.vt.control.cluster.config.section.RetentionSection;
@@ -35,6 +36,7 @@ public record ClusterConfig(
         CertificatesSection certificates,
         AcmeSection acme,
         LimitsSection limits,
+        PostgresSection postgres,
         SitesSection sites,
         AlertsSection alerts) {
     /** The configuration before any revision is set. */

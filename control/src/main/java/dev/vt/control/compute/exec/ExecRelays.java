@@ -37,13 +37,9 @@ public final class ExecRelays implements ExecDialBack {
      * @param received for a resumed session, the number of output bytes that the client already has
      */
     Optional<ExecRelay> open(String execId, ExecRequest request, int cols, int rows, long received) {
-        ExecRelay relay = new ExecRelay(request.nodeId());
-        ExecRelay before = relays.put(execId, relay);
-        if (before != null) {
-            before.close();
-        }
-        ToNode message = ToNode.newBuilder()
-                .setOpenExec(OpenExec.newBuilder()
+        return open(
+                request.nodeId(),
+                OpenExec.newBuilder()
                         .setExecId(execId)
                         .setInstanceId(request.instanceId())
                         .addAllArgv(request.command())
@@ -57,9 +53,18 @@ public final class ExecRelays implements ExecDialBack {
                         .addAllPorts(request.ports())
                         .setResumeGraceS(request.resumeGraceS())
                         .setResume(request.resumed())
-                        .setReceivedBytes(received))
-                .build();
-        if (!links.send(request.nodeId(), message)) {
+                        .setReceivedBytes(received)
+                        .build());
+    }
+
+    Optional<ExecRelay> open(String nodeId, OpenExec request) {
+        String execId = request.getExecId();
+        ExecRelay relay = new ExecRelay(nodeId);
+        ExecRelay before = relays.put(execId, relay);
+        if (before != null) {
+            before.close();
+        }
+        if (!links.send(nodeId, ToNode.newBuilder().setOpenExec(request).build())) {
             relays.remove(execId, relay);
             return Optional.empty();
         }

@@ -1,9 +1,11 @@
 package dev.vt.control.deploy.rollout;
 
 import dev.vt.control.apps.desired.DesiredReleases;
+import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.registry.RegistryContent;
 import dev.vt.control.apps.release.ImageLookup;
+import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.apps.secret.Secrets;
@@ -11,6 +13,7 @@ import dev.vt.control.compute.placement.GroupStatuses;
 import dev.vt.control.compute.task.Tasks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.overview.OverviewSource;
+import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -21,10 +24,12 @@ import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
+import java.util.Set;
 
 /** Registers the endpoints, events, view and reconcilers of deploys. */
 public final class DeployFeature implements Feature {
     private final DeployHandlers handlers;
+    private final DeployWriter writer;
     private final AutoRollback autoRollback;
     private final ReleaseGate releaseGate;
     private final DeployTelemetry telemetry;
@@ -49,13 +54,18 @@ public final class DeployFeature implements Feature {
             SystemMutations system,
             DeployTelemetry telemetry) {
         this.telemetry = telemetry;
-        DeployWriter writer =
+        this.writer =
                 new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility, tasks, registry);
         Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
         this.autoRollback = new AutoRollback(deploys, envs, releases, rollbacks, system);
         this.releaseGate = new ReleaseGate(deploys, writer, envs, releases, tasks, system);
         this.overview = new DeployOverview(deploys, processes).sources();
+    }
+
+    /** Adds a deploy of a whole release to the draft, on the server's own behalf. */
+    public void start(Draft draft, Env env, Release release) {
+        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(), null, false, true));
     }
 
     @Override

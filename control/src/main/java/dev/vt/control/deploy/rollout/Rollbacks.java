@@ -6,6 +6,7 @@ import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Managed;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
@@ -49,6 +50,7 @@ final class Rollbacks {
                 : releaseId;
         Release release = releases.require(org, to);
         DeployHandlers.requireSameApp(env, release);
+        Managed.requireUnmanaged(draft, env.key());
         writer.start(draft, env, release, request);
     }
 }

@@ -43,6 +43,10 @@ public final class Edit<E> {
         return key;
     }
 
+    public Owner owner() {
+        return owner;
+    }
+
     /** Sets the name that the receipt shows, without claiming it. */
     public Edit<E> shownAs(String shown) {
         name = shown;

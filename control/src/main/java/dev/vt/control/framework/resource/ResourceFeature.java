@@ -197,22 +197,12 @@ public abstract class ResourceFeature<R extends Resource, E> implements Feature 
     }
 
     private Edit<E> add(Draft draft, Owner parentOwner, String name) {
-        String id = draft.newId(type.idPrefix());
-        draft.target(type.key(id), 0);
-        return new Edit<>(type, codec, draft, id, type.owner(parentOwner, id), name, false);
+        return type.add(draft, codec, parentOwner, name);
     }
 
     /** Starts a change of an existing resource. The handler runs again if the resource changes before the batch is applied. */
     protected final Edit<E> edit(Draft draft, R resource) {
-        draft.target(resource.key(), resource.row().resourceVersion());
-        return new Edit<>(
-                type,
-                codec,
-                draft,
-                resource.id(),
-                resource.owner(),
-                resource.name(),
-                resource.row().deleted());
+        return type.edit(draft, codec, resource);
     }
 
     /** Runs a mutation and responds with the draft's resource and the receipt. */

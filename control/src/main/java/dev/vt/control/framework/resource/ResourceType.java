@@ -38,8 +38,28 @@ public record ResourceType<R extends Resource>(
         return RecordJson.write(resource.response()).without(name + "_id");
     }
 
+    /** Starts a new resource. The caller requires that its parent exists, or creates that in the same draft. */
+    public <E> Edit<E> add(Draft draft, EventCodec<E> codec, Owner parent, String resourceName) {
+        String id = draft.newId(idPrefix);
+        draft.target(key(id), 0);
+        return new Edit<>(this, codec, draft, id, owner(parent, id), resourceName, false);
+    }
+
+    /** Starts a change of an existing resource. The attempt is repeated if the resource changes before the batch is applied. */
+    public <E> Edit<E> edit(Draft draft, EventCodec<E> codec, R resource) {
+        draft.target(resource.key(), resource.row().resourceVersion());
+        return new Edit<>(
+                this,
+                codec,
+                draft,
+                resource.id(),
+                resource.owner(),
+                resource.name(),
+                resource.row().deleted());
+    }
+
     /** Returns the owner of a new resource. */
-    Owner owner(Owner parent, String id) {
+    private Owner owner(Owner parent, String id) {
         return switch (name) {
             case "project" -> new Owner(parent.orgId(), id, null, null);
             case "app" -> new Owner(parent.orgId(), parent.projectId(), id, null);

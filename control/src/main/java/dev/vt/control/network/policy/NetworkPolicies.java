@@ -1,8 +1,12 @@
 package dev.vt.control.network.policy;
 
 import dev.vt.api.node.NodeNetwork.Allowance;
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Edit;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.Precondition;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -29,6 +33,33 @@ public final class NetworkPolicies extends ResourceQueries<NetworkPolicy> {
                         .stream()
                         .map(policy -> new Allowance(policy.fromEnvId(), policy.toEnvId(), policy.port()))
                         .toList();
+    }
+
+    /** Adds a policy to the draft, unless an equal one exists. Returns the id of a new policy. */
+    public Optional<String> allow(Draft draft, Env from, Env to, int port) {
+        draft.id("env", to.id());
+        Optional<NetworkPolicy> existing = find(from.id(), to.id(), port);
+        if (existing.isPresent()) {
+            draft.id(NetworkPolicy.TYPE.name(), existing.get().id())
+                    .resource(existing.get().id());
+            return Optional.empty();
+        }
+        Edit<NetworkPolicyEvent> edit = NetworkPolicy.TYPE
+                .add(draft, NetworkPolicyEvent.CODEC, to.owner(), NetworkPolicy.describe(from.name(), to.name(), port))
+                .requireAlive(to.key())
+                .requireAlive(from.key());
+        draft.ignoreIfMatch()
+                .race(new Precondition.Claim("network_policy:" + to.id(), from.id() + ":" + port, edit.key()));
+        edit.create(new NetworkPolicyEvent.Created(from.id(), to.id(), port));
+        return Optional.of(edit.key().id());
+    }
+
+    /** Adds the deletion of a policy to the draft, if it exists. */
+    public void revoke(Draft draft, String fromEnvId, String toEnvId, int port) {
+        find(fromEnvId, toEnvId, port)
+                .ifPresent(policy -> NetworkPolicy.TYPE
+                        .edit(draft, NetworkPolicyEvent.CODEC, policy)
+                        .delete(new NetworkPolicyEvent.Deleted()));
     }
 
     /** Returns the live policy with these environments and this port. */

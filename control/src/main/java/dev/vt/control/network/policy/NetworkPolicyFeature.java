@@ -10,16 +10,13 @@ import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.resource.Draft;
-import dev.vt.control.framework.resource.Edit;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.iam.audit.Audit;
-import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.List;
-import java.util.Optional;
 
 /** Serves the network policy endpoints. */
 public final class NetworkPolicyFeature extends ResourceFeature<NetworkPolicy, NetworkPolicyEvent> {
@@ -76,19 +73,8 @@ public final class NetworkPolicyFeature extends ResourceFeature<NetworkPolicy, N
             draft.refuse(Problem.of(ErrorCode.INVALID_ARGUMENT, "an environment needs no policy to reach itself"));
             return;
         }
-        Optional<NetworkPolicy> existing = policies.find(from.id(), to.id(), body.port());
-        if (existing.isPresent()) {
-            draft.id("env", to.id())
-                    .id(name(), existing.get().id())
-                    .resource(existing.get().id());
-            return;
-        }
-        Edit<NetworkPolicyEvent> edit = add(draft, to, NetworkPolicy.describe(from.name(), to.name(), body.port()))
-                .requireAlive(from.key());
-        draft.ignoreIfMatch()
-                .race(new Precondition.Claim("network_policy:" + to.id(), from.id() + ":" + body.port(), edit.key()));
-        edit.create(new NetworkPolicyEvent.Created(from.id(), to.id(), body.port()));
-        Audit.allowed(draft, call, "network_policies.create", edit.key().id());
+        policies.allow(draft, from, to, body.port())
+                .ifPresent(id -> Audit.allowed(draft, call, "network_policies.create", id));
     }
 
     private void onDelete(Call call, Draft draft, NetworkPolicy policy) {

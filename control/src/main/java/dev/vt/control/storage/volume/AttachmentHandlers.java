@@ -14,6 +14,7 @@ import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
+import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
@@ -137,6 +138,7 @@ final class AttachmentHandlers {
                     Attachment attachment = find(call);
                     Env env = env(call, attachment);
                     Protection.requireAdmin(call, env, "detaching a volume");
+                    Managed.requireUnmanaged(draft, env.key());
                     target(draft, env, attachment);
                     VolumeWriter writer =
                             new VolumeWriter(volumes, draft, call.org().orgId(), null);
@@ -168,6 +170,7 @@ final class AttachmentHandlers {
                     }
                     Env env = env(call, old);
                     Protection.requireAdmin(call, env, "replacing a volume");
+                    Managed.requireUnmanaged(draft, env.key());
                     target(draft, env, old);
                     AttachmentDefinition was = old.definition();
                     Volume volume = visible(call.org(), env, Objects.requireNonNull(body.volumeId()));

@@ -387,6 +387,26 @@ public final class Volumes {
         find(volumeId).filter(volume -> !volume.made()).ifPresent(volume -> free(draft, volume, restoreId));
     }
 
+    /**
+     * Adds the next step towards an environment without volumes to the draft: it stops the processes and detaches their volumes, or else deletes
+     * the volumes.
+     *
+     * @param immediately whether to skip the period in which they can be undeleted
+     */
+    public void release(Draft draft, Env env, boolean immediately) {
+        VolumeWriter writer =
+                new VolumeWriter(this, draft, Objects.requireNonNull(env.row().orgId()), null);
+        ownedOrAttached(env.id()).stream().findFirst().ifPresent(volume -> {
+            Attachment attachment = volume.attachment();
+            if (attachment == null) {
+                writer.delete(volume, immediately);
+            } else {
+                writer.detach(attachment, volume.definition().homeNodeId(), user(volume.id()), true, true);
+            }
+        });
+        writer.finish();
+    }
+
     /** Frees the volume of a restore, even if its node has reported it available. */
     public void free(Draft draft, String volumeId, String restoreId) {
         find(volumeId).ifPresent(volume -> free(draft, volume, restoreId));

@@ -53,6 +53,7 @@ class ConfigSchemaTest {
                         "certificates",
                         "acme",
                         "limits",
+                        "postgres",
                         "sites",
                         "alerts");
     }

@@ -74,6 +74,7 @@ class PermissionsMatrixTest {
     /** The resource types that are created from their golden event, with the prefixes of their ids. */
     private static final Map<String, String> ID_PREFIXES = Map.ofEntries(
             Map.entry("task", "task"),
+            Map.entry("database", "pg"),
             Map.entry("volume", "vol"),
             Map.entry("attachment", "att"),
             Map.entry("snapshot", "snap"),

@@ -1,0 +1,237 @@
+# Generated from DatabaseFeature. Do not edit; run GeneratedFragmentsTest with -Dvt.golden.write=true.
+paths:
+  /v1/orgs/{org_id}/databases:
+    get:
+      operationId: databases.list
+      summary: List the managed PostgreSQL databases of an org
+      responses:
+        "200":
+          description: One page of results
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  items:
+                    type: array
+                    items: { $ref: "#/components/schemas/Database" }
+                  next_cursor: { $ref: "#/components/schemas/NextCursor" }
+                required: [items, next_cursor]
+    post:
+      operationId: databases.create
+      summary: Create a PostgreSQL database
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                project_id: { $ref: "#/components/schemas/Id" }
+                name: { type: string, pattern: "^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$" }
+                image: { type: string, minLength: 1, maxLength: 512, description: The default is postgres.image in the cluster configuration. }
+                memory_bytes: { type: integer, minimum: 268435456, maximum: 70368744177664, description: The default is 1 GiB. }
+                disk_bytes: { type: integer, minimum: 1073741824, maximum: 70368744177664, description: The default is 10 GiB. }
+              required: [project_id, name]
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+        "201": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}:
+    get:
+      operationId: databases.get
+      summary: "Get a database, also after its deletion"
+      responses:
+        "200":
+          description: The resource
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Database" }
+    delete:
+      operationId: databases.delete
+      summary: Delete a database that is not attached
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/resize:
+    post:
+      operationId: databases.resize
+      summary: Restart a database with another amount of memory or a larger disk
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                memory_bytes: { type: integer, minimum: 268435456, maximum: 70368744177664 }
+                disk_bytes: { type: integer, minimum: 1073741824, maximum: 70368744177664, description: It can only grow. }
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+        "202": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/upgrade:
+    post:
+      operationId: databases.upgrade
+      summary: Restart a database with another image of the same major version
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                image: { type: string, minLength: 1, maxLength: 512, description: "The default is the current reference, whose tag may have moved." }
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+        "202": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/password:
+    post:
+      operationId: databases.password
+      summary: Return the password for connections through a port forward
+      responses:
+        "200":
+          description: The resource
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DatabaseLogin" }
+  /v1/orgs/{org_id}/databases/{database_id}/import:
+    post:
+      operationId: databases.import
+      summary: Copy another PostgreSQL database into an empty one
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                url: { type: string, maxLength: 2000, description: "postgres://USER:PASSWORD@HOST:PORT/DATABASE. It is stored encrypted until the import ends." }
+              required: [url]
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/attachments/{env_id}:
+    put:
+      operationId: databases.attach
+      summary: "Give an environment a role, network access and a secret with the URL"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                variable: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]{0,127}$", description: The secret that receives the URL. The default is DATABASE_URL. }
+                replace: { type: boolean, description: "Whether to overwrite that secret, and detach the database that it names." }
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+        "201": { $ref: "#/components/responses/DatabaseMutation" }
+    delete:
+      operationId: databases.detach
+      summary: "Remove the role, network access and secret of an environment"
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/restore:
+    post:
+      operationId: databases.restore
+      summary: Restore a point in time to a new database
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name: { type: string, pattern: "^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$", description: The name of the new database. }
+                time: { $ref: "#/components/schemas/Time" }
+                before_deploy_id: { $ref: "#/components/schemas/Id", description: "Restores the time at which this deploy was created, before its release command." }
+                current: { type: boolean, description: "Restores the present, which needs a running source." }
+                scrub_sql: { type: string, description: "SQL that runs as one transaction before any client can connect; at most 64 KiB." }
+              required: [name]
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+        "201": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/drill:
+    post:
+      operationId: databases.drill
+      summary: Test the backups by a restore to a temporary database
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+        "201": { $ref: "#/components/responses/DatabaseMutation" }
+components:
+  responses:
+    DatabaseMutation:
+      description: The resource and the receipt
+      content:
+        application/json:
+          schema:
+            type: object
+            properties:
+              resource: { oneOf: [{ $ref: "#/components/schemas/Database" }, { type: "null" }] }
+              receipt: { $ref: "#/components/schemas/Receipt" }
+            required: [resource, receipt]
+  schemas:
+    DatabaseAttachment:
+      type: object
+      properties:
+        env_id: { $ref: "#/components/schemas/Id" }
+        variable: { type: string, description: The secret that holds the URL. }
+        ready: { type: boolean, description: Whether its role is known to exist. }
+      required: [env_id, variable, ready]
+    DatabaseBackup:
+      type: object
+      properties:
+        store: { type: string, description: Absent until the cluster has a backup store. }
+        restorable_since: { $ref: "#/components/schemas/Time", description: The earliest time to which it can be restored. }
+        restorable_until: { $ref: "#/components/schemas/Time", description: The latest such time. Later commits are lost if its node is. }
+        pending_wal_bytes: { type: integer, description: The finished WAL that is not in the store yet. }
+        error: { type: string }
+    DatabaseOrigin:
+      type: object
+      properties:
+        database_id: { $ref: "#/components/schemas/Id" }
+        time: { $ref: "#/components/schemas/Time" }
+        drill: { type: boolean, description: "Whether the copy is a restore drill, which is deleted automatically." }
+      required: [database_id, time, drill]
+    DatabaseRun:
+      type: object
+      properties:
+        id: { type: string }
+        status: { enum: [running, succeeded, failed] }
+        detail: { type: string }
+        updated_at: { $ref: "#/components/schemas/Time" }
+      required: [id, status, updated_at]
+    Database:
+      type: object
+      properties:
+        id: { $ref: "#/components/schemas/Id" }
+        org_id: { $ref: "#/components/schemas/Id" }
+        project_id: { $ref: "#/components/schemas/Id" }
+        app_id: { $ref: "#/components/schemas/Id" }
+        env_id: { $ref: "#/components/schemas/Id" }
+        resource_version: { type: integer, minimum: 1 }
+        created_at: { $ref: "#/components/schemas/Time" }
+        updated_at: { $ref: "#/components/schemas/Time" }
+        deleted_at: { $ref: "#/components/schemas/Time" }
+        name: { type: string }
+        status: { enum: [creating, ready, updating, read_only, unavailable, failed, deleting, deleted] }
+        detail: { type: string, description: "Why it is not ready, or what it is doing." }
+        host: { type: string, description: The name under which attached environments reach it. }
+        image: { type: string }
+        version: { type: string, description: The version of PostgreSQL. Absent unless it is running. }
+        memory_bytes: { type: integer }
+        disk_bytes: { type: integer }
+        free_bytes: { type: integer, description: The free space on its disk. Absent unless it is running. }
+        server_app: { type: string, description: "The app that runs it, which has its logs and metrics." }
+        instance_id: { $ref: "#/components/schemas/Id", description: The instance for exec sessions and port forwards. Absent unless one is ready. }
+        attachments:
+          type: array
+          items: { $ref: "#/components/schemas/DatabaseAttachment" }
+        backup: { $ref: "#/components/schemas/DatabaseBackup" }
+        restored_from: { $ref: "#/components/schemas/DatabaseOrigin" }
+        last_import: { $ref: "#/components/schemas/DatabaseRun" }
+        last_drill: { $ref: "#/components/schemas/DatabaseRun" }
+      required: [id, resource_version, created_at, updated_at, name, status, host, image, memory_bytes, disk_bytes, server_app, attachments, backup]
+    DatabaseLogin:
+      type: object
+      properties:
+        user: { type: string }
+        password: { type: string }
+      required: [user, password]

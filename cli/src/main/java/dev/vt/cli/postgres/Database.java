@@ -1,0 +1,71 @@
+package dev.vt.cli.postgres;
+
+import dev.vt.cli.core.Session;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Receipt;
+import dev.vt.cli.output.Text;
+import dev.vt.cli.resource.DescribeCommand;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A database as the server reports it. */
+record Database(
+        String id,
+        String name,
+        String status,
+        String detail,
+        String host,
+        String image,
+        String version,
+        long memoryBytes,
+        long diskBytes,
+        @Nullable Long freeBytes,
+        String serverApp,
+        String instanceId,
+        List<Attachment> attachments,
+        Backup backup,
+        @Nullable Origin restoredFrom,
+        @Nullable Run lastImport,
+        @Nullable Run lastDrill) {
+    record Attachment(String envId, String variable, boolean ready) {}
+
+    record Backup(
+            String store,
+            @Nullable Instant restorableSince,
+            String restorableUntil,
+            long pendingWalBytes,
+            String error) {}
+
+    record Origin(String databaseId, String time) {}
+
+    record Run(String status, String detail, String updatedAt) {}
+
+    static Database find(Session session, String nameOrId) {
+        return DescribeCommand.find(session, PostgresCli.DATABASE, nameOrId).as(Database.class);
+    }
+
+    static Database of(Doc response) {
+        return response.at("resource").as(Database.class);
+    }
+
+    String path(Session session) {
+        return session.target().orgPath() + "/databases/" + id;
+    }
+
+    String free() {
+        return freeBytes == null ? "" : Text.roundedSize(freeBytes);
+    }
+
+    /** Returns the restore window in whole seconds that lie within it, or an empty string. */
+    String window() {
+        Instant since = backup.restorableSince();
+        return since == null
+                ? ""
+                : Text.time(since.plusSeconds(1).toString()) + " to " + Text.time(backup.restorableUntil());
+    }
+
+    Receipt.Next describe() {
+        return new Receipt.Next("describe", "vt postgres describe " + name);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.vt.control.apps.secret;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.manifest.secrets.SecretBundle;
+import dev.vt.manifest.secrets.SecretBytes;
+import java.security.SecureRandom;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Adds new versions of an environment's secrets to drafts. The caller authorizes and audits the change. Thread-safe. */
+public final class SecretWriter {
+    private final Secrets secrets;
+    private final SecretVault vault;
+    private final OrgFingerprints fingerprints;
+    private final SecureRandom random;
+
+    public SecretWriter(StateReader state, KeyWrapper keys, SecureRandom random) {
+        this.secrets = new Secrets(state);
+        this.vault = new SecretVault(state, keys);
+        this.fingerprints = new OrgFingerprints(state, keys, random);
+        this.random = random;
+    }
+
+    /** Sets one variable, or removes it if the value is null. */
+    public void set(Draft draft, Env env, String key, @Nullable SecretBytes value) {
+        try (SecretBundle before =
+                        secrets.current(env.id()).map(vault::openBundle).orElseGet(SecretBundle::empty);
+                SecretBundle after = SecretEdit.patched(before, Collections.singletonMap(key, value))) {
+            write(
+                    draft,
+                    env,
+                    after,
+                    fingerprint -> new SecretCommand.Write(value == null ? "unset" : "set", fingerprint, after.keys()));
+        }
+    }
+
+    public void confirmNone(Draft draft, Env env) {
+        try (SecretBundle none = SecretBundle.empty()) {
+            write(draft, env, none, SecretCommand.ConfirmNone::new);
+        }
+    }
+
+    /** Returns the id of the bundle if the draft adds a version. */
+    Optional<String> write(Draft draft, Env env, SecretBundle content, Function<String, SecretCommand> command) {
+        String orgId = requireNonNull(env.row().orgId());
+        Optional<SecretBundleRow> bundle = secrets.bundle(env.id());
+        SecretState before =
+                secrets.current(env.id()).<SecretState>map(SecretVersion::state).orElse(new SecretState.Absent());
+        String bundleId = bundle.map(b -> b.row().id()).orElseGet(() -> draft.newId("sb"));
+        AggregateKey key = SecretBundleRow.key(bundleId);
+        draft.target(key, bundle.map(b -> b.row().resourceVersion()).orElse(0))
+                .id("env", env.id())
+                .id("secret_bundle", bundleId)
+                .resource(bundleId);
+        try (OrgFingerprints.OrgKey orgKey = fingerprints.key(draft, orgId);
+                SecretBytes canonical = content.canonical()) {
+            String fingerprint = orgKey.fingerprint(canonical);
+            String versionId = draft.newId("sv");
+            boolean changed = draft.decided(
+                    SecretDecider.decide(before, command.apply(fingerprint), versionId),
+                    event -> SecretEvent.CODEC.encode(key, env.owner(), event));
+            if (changed) {
+                vault.put(
+                        draft,
+                        canonical,
+                        new SealedMaterial.Place(orgId, env.id(), bundleId, versionId, fingerprint),
+                        random);
+                draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is deleted")
+                        .race(new Precondition.Claim("secret_bundle_env", env.id(), key))
+                        .id("secret_version", versionId)
+                        .change(Change.update(
+                                "secret_bundle",
+                                bundleId,
+                                env.name(),
+                                content.keys().size() + " variables"));
+            }
+            return changed ? Optional.of(bundleId) : Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.vt.control.postgres;
+
+import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.apps.secret.SecretWriter;
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.deploy.rollout.DeployFeature;
+import dev.vt.control.deploy.rollout.Deploys;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.network.policy.NetworkPolicies;
+import dev.vt.control.postgres.api.DatabaseFeature;
+import dev.vt.control.postgres.archive.Archives;
+import dev.vt.control.postgres.database.Databases;
+import dev.vt.control.postgres.lifecycle.Services;
+import dev.vt.control.storage.StorageDomain;
+import dev.vt.control.storage.volumebackup.BackupStores;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Wires the postgres domain. */
+public final class PostgresDomain {
+    private PostgresDomain() {}
+
+    public static List<Feature> features(
+            ClusterDomain cluster,
+            AppsDomain apps,
+            ComputeDomain compute,
+            StorageDomain storage,
+            DeployFeature deploys,
+            Path dataDir) {
+        ServerContext context = cluster.context;
+        Databases databases = new Databases(context.state(), cluster.keys, context.random());
+        BackupStores stores =
+                new BackupStores(() -> cluster.config.get().backup().stores(), apps.secretDelivery::bundle);
+        Services services = new Services(
+                context,
+                cluster.config,
+                databases,
+                new Archives(stores, databases, dataDir.resolve("database-transfer"), context),
+                apps,
+                new SecretWriter(context.state(), cluster.keys, context.random()),
+                deploys,
+                compute.instances,
+                compute.placement.statuses(),
+                compute.commands,
+                storage.volumes);
+        return List.of(
+                new DatabaseFeature(services, new NetworkPolicies(context.state()), new Deploys(context.state())));
+    }
+}

@@ -1,0 +1,162 @@
+package dev.vt.control.postgres.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.env.Protection;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.http.RequestReader;
+import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Edit;
+import dev.vt.control.framework.resource.Managed;
+import dev.vt.control.iam.auth.Permissions;
+import dev.vt.control.network.policy.NetworkPolicies;
+import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.Databases;
+import dev.vt.control.postgres.lifecycle.Services;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.secrets.SecretBundle;
+import dev.vt.manifest.secrets.SecretBytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The endpoints that attach and detach environments. One batch changes the secret, the network policy and the list of roles. Thread-safe. */
+record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicies policies) {
+    private static final String DEFAULT_VARIABLE = "DATABASE_URL";
+    private static final int MAX_ATTACHMENTS = 100;
+
+    record Attach(
+            @Doc("The secret that receives the URL. The default is DATABASE_URL.")
+            @Text(pattern = "^[A-Za-z_][A-Za-z0-9_]{0,127}$")
+            @Nullable
+            String variable,
+
+            @Doc("Whether to overwrite that secret, and detach the database that it names.") @OmitEmpty
+            boolean replace) {}
+
+    Reply attach(Call call) {
+        Attach body = RequestReader.read(call.bodyObject(), Attach.class);
+        String variable = requireNonNullElse(body.variable(), DEFAULT_VARIABLE);
+        return views.mutate(call, draft -> {
+            Database database = views.changeable(call, "attaching");
+            Env env = env(call, draft);
+            Optional<Database.Attachment> existing = database.clients().of(env.id());
+            if (existing.isPresent() && !existing.get().variable().equals(variable)) {
+                throw DatabaseViews.refusal(
+                        ErrorCode.INVALID_STATE,
+                        "database " + database.name() + " is already attached as "
+                                + existing.get().variable(),
+                        "vt postgres detach " + database.name());
+            }
+            if (existing.isEmpty() && database.clients().attachments().size() >= MAX_ATTACHMENTS) {
+                throw new ProblemException(
+                        Problem.of(ErrorCode.INVALID_STATE, "a database can have " + MAX_ATTACHMENTS + " attachments"));
+            }
+            Database.Attachment attachment =
+                    existing.orElseGet(() -> new Database.Attachment(env.id(), variable, draft.newId("pgrole")));
+            Content content = content(database, attachment);
+            if (content == Content.OTHER && !body.replace()) {
+                throw DatabaseViews.refusal(
+                        ErrorCode.NAME_TAKEN,
+                        env.name() + " already has the secret " + variable,
+                        "add --replace to overwrite it, or --as NAME to use another one");
+            }
+            detachOthers(call, draft, database, attachment);
+            try (SecretBytes url = url(database, attachment)) {
+                services.secrets().set(draft, env, variable, url);
+            }
+            boolean opened = policies.allow(
+                            draft, env, services.apps().envs.require(call.org(), database.envId()), Database.PORT)
+                    .isPresent();
+            List<Database.Attachment> all =
+                    new ArrayList<>(database.clients().without(attachment).attachments());
+            all.add(attachment);
+            Edit<DatabaseEvent> edit = Databases.edit(draft, database);
+            if (existing.isEmpty()) {
+                edit.update(new DatabaseEvent.AttachmentsChanged(
+                        new Database.Clients(all, views.isProtected(database) || env.guarded())));
+            }
+            draft.resource(database.id()).id("env", env.id());
+            if (opened || content != Content.OWN) {
+                DatabaseViews.audit(draft, call, database.id());
+            }
+        });
+    }
+
+    private void detachOthers(Call call, Draft draft, Database database, Database.Attachment attachment) {
+        for (Database other : services.databases().live()) {
+            other.clients()
+                    .of(attachment.envId())
+                    .filter(old ->
+                            !other.id().equals(database.id()) && old.variable().equals(attachment.variable()))
+                    .ifPresent(old -> {
+                        views.authorize(call, other, "detaching");
+                        remove(draft, other, old);
+                    });
+        }
+    }
+
+    Reply detach(Call call) {
+        return views.mutate(call, draft -> {
+            Database database = views.find(call);
+            views.authorize(call, database, "detaching");
+            Env env = env(call, draft);
+            database.clients().of(env.id()).ifPresent(attachment -> {
+                if (content(database, attachment) == Content.OWN) {
+                    services.secrets().set(draft, env, attachment.variable(), null);
+                }
+                remove(draft, database, attachment);
+                DatabaseViews.audit(draft, call, database.id());
+            });
+            draft.resource(database.id()).id("env", env.id());
+        });
+    }
+
+    private void remove(Draft draft, Database database, Database.Attachment attachment) {
+        policies.revoke(draft, attachment.envId(), database.envId(), Database.PORT);
+        Database.Clients rest =
+                new Database.Clients(database.clients().without(attachment).attachments(), views.isProtected(database));
+        Databases.edit(draft, database).update(new DatabaseEvent.AttachmentsChanged(rest));
+    }
+
+    private Env env(Call call, Draft draft) {
+        Permissions.requireScope(call, "secrets:write");
+        Env env = services.apps().envs.require(call.org(), call.pathParameter("env_id"));
+        Protection.requireAdmin(call, env, "changing secrets");
+        Managed.requireUnmanaged(draft, env.key());
+        return env;
+    }
+
+    /** What the secret of an attachment holds. */
+    private enum Content {
+        NOTHING,
+        OWN,
+        OTHER
+    }
+
+    private Content content(Database database, Database.Attachment attachment) {
+        try (SecretBundle bundle = services.apps().secretDelivery.bundle(attachment.envId());
+                SecretBytes url = url(database, attachment)) {
+            SecretBytes value = bundle.values().get(attachment.variable());
+            return value == null ? Content.NOTHING : value.equals(url) ? Content.OWN : Content.OTHER;
+        }
+    }
+
+    /** The mesh encrypts the traffic, and some clients refuse a server without TLS unless the URL allows it. */
+    private SecretBytes url(Database database, Database.Attachment attachment) {
+        String password = services.databases().key(database.id()).password(attachment.role());
+        return SecretBytes.owning(("postgresql://" + attachment.role() + ":" + password + "@" + views.host(database)
+                        + ":" + Database.PORT + "/app?sslmode=disable")
+                .getBytes(UTF_8));
+    }
+}

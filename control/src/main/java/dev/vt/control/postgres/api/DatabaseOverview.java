@@ -1,0 +1,148 @@
+package dev.vt.control.postgres.api;
+
+import dev.vt.control.framework.overview.ActiveProblem;
+import dev.vt.control.framework.overview.RunningOperation;
+import dev.vt.control.framework.overview.Subject;
+import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.lifecycle.Services;
+import dev.vt.eventlog.Owner;
+import dev.vt.manifest.Sizes;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the problems and the running operations of databases. A missing instance is reported for its app. Thread-safe. */
+record DatabaseOverview(Services services, DatabaseViews views) {
+    static final String ADD_STORE = "vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'";
+
+    private static final Duration MAX_LAG = Duration.ofMinutes(5);
+    private static final int MIN_FREE_PERCENT = 15;
+
+    List<ActiveProblem> problems(Predicate<Owner> visible) {
+        Instant now = services.context().clock().instant();
+        return services.databases().live().stream()
+                .filter(database -> visible.test(database.owner())
+                        && !database.isDrill()
+                        && database.phase() != Database.Phase.DELETING)
+                .flatMap(database -> problems(
+                        subject(database),
+                        views.of(database),
+                        services.archives().storeFor(database).isPresent(),
+                        now)
+                        .stream())
+                .toList();
+    }
+
+    private static Subject subject(Database database) {
+        return new Subject(Subject.Kind.DATABASE, database.id(), database.name(), database.owner());
+    }
+
+    private static List<ActiveProblem> problems(
+            Subject subject, DatabaseResponse database, boolean hasStore, Instant now) {
+        String name = "database " + database.name();
+        String describe = "vt postgres describe " + database.name();
+        if (database.status() == DatabaseResponse.Status.FAILED) {
+            return List.of(ActiveProblem.error(
+                    "database_failed",
+                    subject,
+                    name + " could not be created",
+                    database.detail(),
+                    "vt postgres delete " + database.name()));
+        }
+        List<ActiveProblem> found = new ArrayList<>();
+        String grow = "vt postgres resize " + database.name() + " --disk " + Sizes.text(2 * database.diskBytes());
+        Long free = database.freeBytes();
+        if (database.status() == DatabaseResponse.Status.READ_ONLY) {
+            found.add(ActiveProblem.error(
+                    "database_disk_full", subject, name + " is read-only, because its disk was full", null, grow));
+        } else if (free != null && free * 100 < database.diskBytes() * MIN_FREE_PERCENT) {
+            found.add(ActiveProblem.warning(
+                    "database_disk_low",
+                    subject,
+                    "the disk of " + name + " is nearly full",
+                    (free >> 20) + " MiB are free",
+                    grow));
+        }
+        DatabaseResponse.Backup backup = database.backup();
+        Instant until = backup.restorableUntil();
+        if (backup.error() != null) {
+            found.add(ActiveProblem.error(
+                    "database_backup_failed",
+                    subject,
+                    "the backup of " + name + " is failing",
+                    backup.error(),
+                    describe));
+        } else if (!hasStore) {
+            found.add(ActiveProblem.warning(
+                    "database_not_backed_up",
+                    subject,
+                    name + " is not backed up",
+                    "the cluster has no backup store",
+                    ADD_STORE));
+        } else if (free != null && until != null && now.isAfter(until.plus(MAX_LAG))) {
+            found.add(ActiveProblem.warning(
+                    "database_backup_lagging",
+                    subject,
+                    "the backup of " + name + " is behind",
+                    "it can be restored only until " + until.truncatedTo(ChronoUnit.SECONDS),
+                    describe));
+        }
+        Database.Run drill = database.lastDrill();
+        if (drill != null && drill.status() == Database.Run.Status.FAILED) {
+            found.add(ActiveProblem.error(
+                    "database_drill_failed",
+                    subject,
+                    "the last restore drill of " + name + " failed",
+                    drill.detail(),
+                    "vt postgres drill " + database.name()));
+        }
+        Database.Run copied = database.lastImport();
+        if (copied != null
+                && copied.status() == Database.Run.Status.FAILED
+                && now.isBefore(copied.updatedAt().plus(ActiveProblem.FAILURE_SHOWN_FOR))) {
+            found.add(ActiveProblem.warning(
+                    "database_import_failed",
+                    subject,
+                    "the import into " + name + " failed",
+                    copied.detail(),
+                    describe));
+        }
+        return found;
+    }
+
+    List<RunningOperation> operations() {
+        List<RunningOperation> running = new ArrayList<>();
+        for (Database database : services.databases().live()) {
+            Database.Run copying = database.lastImport();
+            if (database.phase() == Database.Phase.CREATING && database.origin() != null) {
+                String detail = services.databases().observation(database.id()).detail();
+                running.add(operation(
+                        database,
+                        database.id(),
+                        database.isDrill() ? "drill" : "restore",
+                        detail,
+                        database.row().createdAt()));
+            } else if (copying != null && Database.Run.isRunning(copying)) {
+                running.add(operation(database, copying.id(), "import", null, copying.updatedAt()));
+            }
+        }
+        return running;
+    }
+
+    private static RunningOperation operation(
+            Database database, String id, String action, @Nullable String detail, Instant since) {
+        return new RunningOperation(
+                id,
+                RunningOperation.Kind.RESTORE,
+                action,
+                subject(database),
+                false,
+                detail,
+                since,
+                "vt postgres describe " + database.name());
+    }
+}

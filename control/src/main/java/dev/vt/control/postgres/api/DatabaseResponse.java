@@ -1,0 +1,146 @@
+package dev.vt.control.postgres.api;
+
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.Observation;
+import dev.vt.control.postgres.database.RestoreWindow;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A database in the API. */
+@Ref("Database")
+record DatabaseResponse(
+        @JsonUnwrapped AggregateRow row,
+        String name,
+        Status status,
+
+        @Doc("Why it is not ready, or what it is doing.") @Nullable
+        String detail,
+
+        @Doc("The name under which attached environments reach it.")
+        String host,
+
+        String image,
+
+        @Doc("The version of PostgreSQL. Absent unless it is running.") @Nullable
+        String version,
+
+        long memoryBytes,
+        long diskBytes,
+
+        @Doc("The free space on its disk. Absent unless it is running.") @Nullable
+        Long freeBytes,
+
+        @Doc("The app that runs it, which has its logs and metrics.")
+        String serverApp,
+
+        @Doc("The instance for exec sessions and port forwards. Absent unless one is ready.")
+        @Schema.Id("inst")
+        @Nullable
+        String instanceId,
+
+        List<Attachment> attachments,
+        Backup backup,
+        Database.@Nullable Origin restoredFrom,
+        Database.@Nullable Run lastImport,
+        Database.@Nullable Run lastDrill) {
+    enum Status {
+        CREATING,
+        READY,
+        UPDATING,
+        READ_ONLY,
+        UNAVAILABLE,
+        FAILED,
+        DELETING,
+        DELETED
+    }
+
+    @Ref("DatabaseAttachment")
+    record Attachment(
+            @Schema.Id("env") String envId,
+            @Doc("The secret that holds the URL.") String variable,
+            @Doc("Whether its role is known to exist.") boolean ready) {}
+
+    @Ref("DatabaseBackup")
+    record Backup(
+            @Doc("Absent until the cluster has a backup store.") @Nullable
+            String store,
+
+            @Doc("The earliest time to which it can be restored.") @Nullable
+            Instant restorableSince,
+
+            @Doc("The latest such time. Later commits are lost if its node is.") @Nullable
+            Instant restorableUntil,
+
+            @Doc("The finished WAL that is not in the store yet.") @Nullable
+            Long pendingWalBytes,
+
+            @Nullable String error) {}
+
+    /** Pure. */
+    static DatabaseResponse of(
+            Database database, Observation seen, String host, @Nullable String instanceId, Instant now) {
+        Optional<Observation.Server> server =
+                seen.current(now).filter(_ -> instanceId != null && database.phase() == Database.Phase.RUNNING);
+        Optional<RestoreWindow> window = RestoreWindow.of(database.baseBackups(), seen.archived());
+        Status status = status(database, seen, server);
+        List<String> roles = seen.server() == null ? List.of() : seen.server().roles();
+        return new DatabaseResponse(
+                database.row(),
+                database.name(),
+                status,
+                switch (status) {
+                    case FAILED -> database.failure();
+                    case READ_ONLY -> "its disk was full";
+                    case UNAVAILABLE -> requireNonNullElse(seen.detail(), "it has not answered recently");
+                    case CREATING, READY, UPDATING, DELETING -> seen.detail();
+                    case DELETED -> null;
+                },
+                host,
+                database.spec().image(),
+                server.map(Observation.Server::version).orElse(null),
+                database.spec().memoryBytes(),
+                database.spec().diskBytes(),
+                server.map(Observation.Server::freeBytes).orElse(null),
+                Database.APP_PREFIX + database.name(),
+                instanceId,
+                database.clients().attachments().stream()
+                        .map(each -> new Attachment(each.envId(), each.variable(), roles.contains(each.role())))
+                        .toList(),
+                new Backup(
+                        database.backups() == null ? null : database.backups().store(),
+                        window.map(RestoreWindow::from).orElse(null),
+                        window.map(RestoreWindow::until).orElse(null),
+                        server.map(Observation.Server::pendingWalBytes).orElse(null),
+                        seen.backupError()),
+                database.origin(),
+                database.lastImport(),
+                database.lastDrill());
+    }
+
+    private static Status status(Database database, Observation seen, Optional<Observation.Server> server) {
+        return switch (database.phase()) {
+            case CREATING -> Status.CREATING;
+            case FAILED -> Status.FAILED;
+            case DELETING -> database.row().deleted() ? Status.DELETED : Status.DELETING;
+            case RUNNING -> {
+                if (seen.releaseId() == null) {
+                    yield Status.CREATING;
+                }
+                if (!seen.releaseId().equals(database.spec().releaseId())) {
+                    yield Status.UPDATING;
+                }
+                yield server.map(running -> running.readOnly() ? Status.READ_ONLY : Status.READY)
+                        .orElse(Status.UNAVAILABLE);
+            }
+        };
+    }
+}

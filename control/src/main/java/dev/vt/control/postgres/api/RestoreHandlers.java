@@ -1,0 +1,130 @@
+package dev.vt.control.postgres.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.vt.control.deploy.rollout.Deploys;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Checks;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.http.RequestReader;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.RestoreWindow;
+import dev.vt.control.postgres.lifecycle.Creation;
+import dev.vt.control.postgres.lifecycle.Drills;
+import dev.vt.control.postgres.lifecycle.Services;
+import dev.vt.kernel.ErrorCode;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The endpoints that restore backups to a new database. Thread-safe. */
+record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) {
+    private static final int MAX_SCRUB_BYTES = 64 << 10;
+
+    /** Without a time, a deploy or {@code current}, it restores the end of the restore window. */
+    record Restore(
+            @Doc("The name of the new database.") @Text(pattern = DatabaseHandlers.NAME)
+            String name,
+
+            @Nullable Instant time,
+
+            @Doc("Restores the time at which this deploy was created, before its release command.")
+            @Schema.Id("dep")
+            @Nullable
+            String beforeDeployId,
+
+            @Doc("Restores the present, which needs a running source.") @OmitEmpty
+            boolean current,
+
+            @Doc("SQL that runs as one transaction before any client can connect; at most 64 KiB.") @Nullable
+            String scrubSql)
+            implements RequestReader.Rules {
+        @Override
+        public void check(Checks checks) {
+            checks.that(
+                            Stream.of(time != null, beforeDeployId != null, current)
+                                            .filter(given -> given)
+                                            .count()
+                                    <= 1,
+                            "/time",
+                            "give at most one of time, before_deploy_id and current")
+                    .that(
+                            scrubSql == null
+                                    || (!scrubSql.isBlank()
+                                            && scrubSql.indexOf(0) < 0
+                                            && scrubSql.getBytes(UTF_8).length <= MAX_SCRUB_BYTES),
+                            "/scrub_sql",
+                            "must be SQL text of at most 64 KiB");
+        }
+    }
+
+    Reply restore(Call call) {
+        Restore body = RequestReader.read(call.bodyObject(), Restore.class);
+        return views.mutate(call, draft -> {
+            Database source = views.find(call);
+            views.authorize(call, source, "restoring");
+            RestoreWindow window = window(source);
+            Instant time = time(call, body, draft.now()).orElse(window.until());
+            // A running source stores the missing WAL within seconds.
+            boolean catchesUp = views.of(source).version() != null
+                    && services.databases().observation(source.id()).backupError() == null;
+            if (time.isBefore(window.from())
+                    || (time.isAfter(window.until()) && (!catchesUp || time.isAfter(draft.now())))) {
+                throw DatabaseViews.refusal(
+                        ErrorCode.BACKUP_NOT_USABLE,
+                        "database " + source.name() + " can be restored " + window.describe() + ", but not to "
+                                + time.truncatedTo(ChronoUnit.SECONDS),
+                        "vt postgres restore " + source.id() + " --as " + body.name());
+            }
+            boolean guarded = views.isProtected(source) && body.scrubSql() == null;
+            String id = Creation.copyOf(
+                            services, source, body.name(), new Database.Origin(source.id(), time, false), guarded)
+                    .addTo(draft, services);
+            if (body.scrubSql() != null) {
+                services.databases().putScrub(draft, id, body.scrubSql());
+            }
+            DatabaseViews.audit(draft, call, source.id());
+        });
+    }
+
+    private Optional<Instant> time(Call call, Restore body, Instant now) {
+        if (body.beforeDeployId() != null) {
+            return Optional.of(
+                    deploys.require(call.org(), body.beforeDeployId()).row().createdAt());
+        }
+        return body.current() ? Optional.of(now) : Optional.ofNullable(body.time());
+    }
+
+    Reply drill(Call call) {
+        return views.mutate(call, draft -> {
+            Database source = views.changeable(call, "a drill");
+            draft.resource(source.id());
+            if (!Database.Run.isRunning(source.lastDrill())) {
+                new Drills(services).start(draft, source, window(source));
+            }
+        });
+    }
+
+    private RestoreWindow window(Database source) {
+        return services.databases()
+                .window(source)
+                .orElseThrow(() -> services.archives().storeFor(source).isEmpty()
+                        ? DatabaseViews.refusal(
+                                ErrorCode.BACKUP_NOT_USABLE,
+                                "database " + source.name() + " has no backup, because the cluster has no backup store",
+                                DatabaseOverview.ADD_STORE)
+                        : DatabaseViews.refusal(
+                                ErrorCode.BACKUP_NOT_USABLE,
+                                "database " + source.name()
+                                        + (source.row().deleted()
+                                                ? " has no backup left"
+                                                : " has no complete backup yet"),
+                                "vt postgres describe " + source.id()));
+    }
+}

@@ -1,0 +1,187 @@
+package dev.vt.control.postgres.database;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.AggregateTable;
+import dev.vt.control.framework.resource.JsonColumns;
+import dev.vt.control.framework.resource.Resource;
+import dev.vt.control.framework.resource.ResourceType;
+import dev.vt.control.framework.resource.Scope;
+import dev.vt.eventlog.AggregateKey;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A managed PostgreSQL database.
+ *
+ * @param appId the app that runs it
+ * @param origin null unless it is a restored copy
+ * @param failure why it could not be created
+ */
+public record Database(
+        AggregateRow row,
+        String name,
+        String appId,
+        String envId,
+        Spec spec,
+        @Nullable Origin origin,
+        Phase phase,
+        @Nullable String failure,
+        Clients clients,
+        @Nullable Backups backups,
+        @Nullable Run lastImport,
+        @Nullable Run lastDrill)
+        implements Resource {
+    public static final int PORT = 5432;
+    public static final String APP_PREFIX = "pg-";
+    public static final String ENV = "db";
+
+    /** Names are unique in the org, as the DNS names of apps are. The row also has the id of a project. */
+    public static final ResourceType<Database> TYPE = new ResourceType<>(
+            "database",
+            "pg",
+            Scope.ORG,
+            AggregateTable.of(
+                            "databases",
+                            "name text COLLATE \"C\" NOT NULL",
+                            "own_app_id text NOT NULL",
+                            "own_env_id text NOT NULL",
+                            "spec text NOT NULL",
+                            "origin text",
+                            "phase text COLLATE \"C\" NOT NULL",
+                            "failure text",
+                            "clients text NOT NULL",
+                            "backups text",
+                            "last_import text",
+                            "last_drill text")
+                    .indexedBy("org_id, name"),
+            Database::of,
+            Database.class);
+
+    /** The stage of its lifecycle. */
+    public enum Phase {
+        CREATING,
+        RUNNING,
+        FAILED,
+        DELETING
+    }
+
+    /** The release that runs it, and what that release contains. */
+    public record Spec(@Schema.Id("rel") String releaseId, String image, long memoryBytes, long diskBytes) {}
+
+    /** The database and the time that a copy is restored from. */
+    @Ref("DatabaseOrigin")
+    public record Origin(
+            @Schema.Id("pg") String databaseId,
+            Instant time,
+
+            @Doc("Whether the copy is a restore drill, which is deleted automatically.")
+            boolean drill) {}
+
+    /** @param role the PostgreSQL role, which is new for each attachment */
+    public record Attachment(@Schema.Id("env") String envId, String variable, String role) {}
+
+    /** @param guarded whether it has ever held the data of a protected environment */
+    public record Clients(List<Attachment> attachments, boolean guarded) {
+        public Clients {
+            attachments = List.copyOf(attachments);
+        }
+
+        public Optional<Attachment> of(String envId) {
+            return attachments.stream()
+                    .filter(each -> each.envId().equals(envId))
+                    .findFirst();
+        }
+
+        public Clients without(Attachment removed) {
+            return new Clients(
+                    attachments.stream().filter(each -> !each.equals(removed)).toList(), guarded);
+        }
+    }
+
+    /** @param bases oldest first */
+    public record Backups(String store, List<BaseBackup> bases) {
+        public Backups {
+            bases = List.copyOf(bases);
+        }
+    }
+
+    /**
+     * A complete base backup.
+     *
+     * @param firstSegment a restore from it needs no earlier WAL
+     * @param consistentAt the earliest time to which it can be restored, by the clock of the instance
+     * @param storedAt by the clock of the server, which the schedule and the retention use
+     */
+    public record BaseBackup(String id, int parts, String firstSegment, Instant consistentAt, Instant storedAt) {}
+
+    /** An import or a restore drill. */
+    @Ref("DatabaseRun")
+    public record Run(String id, Status status, @Nullable String detail, Instant updatedAt) {
+        /** How it ended, if it has. */
+        public enum Status {
+            RUNNING,
+            SUCCEEDED,
+            FAILED
+        }
+
+        public static Run started(String id, Instant now) {
+            return new Run(id, Status.RUNNING, null, now);
+        }
+
+        /** @param failure null if it succeeded */
+        public static Run ended(String id, @Nullable String failure, Instant now) {
+            return new Run(id, failure == null ? Status.SUCCEEDED : Status.FAILED, failure, now);
+        }
+
+        public static boolean isRunning(@Nullable Run run) {
+            return run != null && run.status() == Status.RUNNING;
+        }
+    }
+
+    public static Database of(ResultSet row) throws SQLException {
+        return new Database(
+                AggregateRow.of(row),
+                row.getString("name"),
+                row.getString("own_app_id"),
+                row.getString("own_env_id"),
+                JsonColumns.read(row, "spec", Spec.class),
+                JsonColumns.readNullable(row, "origin", Origin.class),
+                JsonColumns.constant(row, "phase", Phase.class),
+                row.getString("failure"),
+                JsonColumns.read(row, "clients", Clients.class),
+                JsonColumns.readNullable(row, "backups", Backups.class),
+                JsonColumns.readNullable(row, "last_import", Run.class),
+                JsonColumns.readNullable(row, "last_drill", Run.class));
+    }
+
+    @Override
+    public AggregateKey key() {
+        return TYPE.key(id());
+    }
+
+    public OrgScope org() {
+        return new OrgScope(requireNonNull(row.orgId()));
+    }
+
+    public boolean isDrill() {
+        return origin != null && origin.drill();
+    }
+
+    public List<BaseBackup> baseBackups() {
+        return backups == null ? List.of() : backups.bases();
+    }
+
+    public List<String> roles() {
+        return clients.attachments().stream().map(Attachment::role).toList();
+    }
+}

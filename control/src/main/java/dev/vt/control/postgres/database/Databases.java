@@ -1,0 +1,124 @@
+package dev.vt.control.postgres.database;
+
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.RecordVault;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Edit;
+import dev.vt.control.framework.resource.ListQuery;
+import dev.vt.control.framework.resource.ResourceQueries;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.SideOperation;
+import dev.vt.kernel.Json;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads databases, and reads and writes their side records. Thread-safe. */
+public final class Databases extends ResourceQueries<Database> {
+    private static final String OBSERVATION = "database_observation";
+
+    /** SQL that a restored copy runs before clients can connect. It may set passwords, so it is encrypted. */
+    private record Scrub(String sql) {}
+
+    private final RecordVault vault;
+
+    public Databases(StateReader state, KeyWrapper keys, SecureRandom random) {
+        super(state, Database.TYPE);
+        this.vault = new RecordVault("database_secret", "vt-database-secret-v1", state, keys, random);
+    }
+
+    public SealedRecords sealedRecords() {
+        return vault.records();
+    }
+
+    public static Edit<DatabaseEvent> edit(Draft draft, Database database) {
+        return Database.TYPE.edit(draft, DatabaseEvent.CODEC, database);
+    }
+
+    /** Also returns a deleted database. */
+    public Database get(String id) {
+        return select("id = ?", id).getFirst();
+    }
+
+    public ListQuery.Rows<Database> page(Call call) {
+        return state.read(handle -> ListQuery.of("databases")
+                .in(call.org())
+                .live(call)
+                .filter(call, "name")
+                .filter(call, "project_id")
+                .rows(call, handle, (row, _) -> Database.of(row), Database::id));
+    }
+
+    public List<Database> live() {
+        return select("deleted_at IS NULL");
+    }
+
+    /** Returns the deleted databases whose backups still exist. */
+    public List<Database> deletedWithBackups() {
+        return select(
+                "deleted_at IS NOT NULL AND id IN (SELECT key FROM log.side_records WHERE kind = ?)", OBSERVATION);
+    }
+
+    /** Returns the copies that are being restored from a database. */
+    public List<Database> restoringFrom(String id) {
+        return select("deleted_at IS NULL AND phase = 'creating'").stream()
+                .filter(copy ->
+                        copy.origin() != null && copy.origin().databaseId().equals(id))
+                .toList();
+    }
+
+    public Observation observation(String id) {
+        return state.side(OBSERVATION, id)
+                .map(record -> RecordJson.read(Json.parse(record.content()), Observation.class))
+                .orElse(Observation.NONE);
+    }
+
+    public void observe(Draft draft, String id, Observation observation) {
+        draft.side(new SideOperation.Put(OBSERVATION, id, Json.bytes(RecordJson.write(observation)), null));
+    }
+
+    public Optional<RestoreWindow> window(Database database) {
+        return RestoreWindow.of(
+                database.baseBackups(), observation(database.id()).archived());
+    }
+
+    public void putKey(Draft draft, String id, DatabaseKey key) {
+        vault.put(draft, id + "/key", key);
+    }
+
+    public DatabaseKey key(String id) {
+        return vault.open(id + "/key", DatabaseKey.class).orElseThrow(Refusals::deleted);
+    }
+
+    public void putScrub(Draft draft, String id, String sql) {
+        vault.put(draft, id + "/scrub", new Scrub(sql));
+    }
+
+    public String scrub(String id) {
+        return vault.open(id + "/scrub", Scrub.class).map(Scrub::sql).orElse("");
+    }
+
+    /** @param source null to delete it */
+    public void setImportSource(Draft draft, String id, @Nullable ImportSource source) {
+        if (source == null) {
+            vault.delete(draft, id + "/import");
+        } else {
+            vault.put(draft, id + "/import", source);
+        }
+    }
+
+    public ImportSource importSource(String id) {
+        return vault.open(id + "/import", ImportSource.class).orElseThrow(Refusals::deleted);
+    }
+
+    /** Deletes all side records of a database. Its backups are then unreadable. */
+    public void forget(Draft draft, String id) {
+        List.of("/key", "/scrub", "/import").forEach(suffix -> vault.delete(draft, id + suffix));
+        draft.side(new SideOperation.Delete(OBSERVATION, id));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.vt.control.postgres.guest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.vt.control.compute.exec.InstanceCommands;
+import dev.vt.control.compute.exec.InstanceCommands.Input;
+import dev.vt.control.compute.instance.Instance;
+import dev.vt.control.postgres.database.DatabaseKey;
+import dev.vt.control.postgres.database.ImportSource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Runs the tasks of {@code tasks.sh} in one instance. A task that fails throws {@link CommandFailedException}; any other {@link IOException} means
+ * that its result is unknown. Thread-safe; calls block.
+ */
+public record PostgresInstance(InstanceCommands commands, Instance instance, BooleanSupplier abandoned) {
+    public static final int SEGMENT_BYTES = 4 << 20;
+
+    /** The time limit of a task whose duration depends on the amount of data. */
+    public static final Duration LONG = Duration.ofHours(12);
+
+    private static final String TASKS = PostgresManifest.script("tasks.sh");
+    private static final Duration SHORT = Duration.ofMinutes(2);
+    private static final int MAX_OUTPUT = 16 << 20;
+
+    public boolean hasData() throws IOException {
+        return text(SHORT, Input.NONE, "exists").strip().equals("yes");
+    }
+
+    public void initialize() throws IOException {
+        text(LONG, Input.NONE, "initialize");
+    }
+
+    /**
+     * Creates the data directory from backups.
+     *
+     * @param wal writes each segment after a line with its name
+     * @param target the setting that ends the recovery
+     */
+    public void restore(Input baseBackup, Input wal, String target, String scrubSql) throws IOException {
+        text(LONG, baseBackup, "unpack");
+        text(LONG, wal, "replay", target);
+        text(LONG, stdin -> stdin.write(scrubSql.getBytes(UTF_8)), "publish");
+    }
+
+    /** Creates the missing roles of attachments, drops all others with their sessions, and sets the passwords. */
+    public void syncRoles(List<String> roles, DatabaseKey key) throws IOException {
+        StringBuilder sql = new StringBuilder("""
+            DO $$
+            DECLARE
+              wanted text[] := '{%s}';
+              each text;
+            BEGIN
+              FOREACH each IN ARRAY wanted LOOP
+                CONTINUE WHEN EXISTS (SELECT FROM pg_roles WHERE rolname = each);
+                EXECUTE format('CREATE ROLE %%I LOGIN IN ROLE app', each);
+                -- All attachments act as the owner, so that each can change what another has created.
+                EXECUTE format('ALTER ROLE %%I SET role = app', each);
+              END LOOP;
+              FOR each IN SELECT rolname FROM pg_roles WHERE rolname ~ '^pgrole_' AND rolname <> ALL (wanted) LOOP
+                PERFORM pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = each;
+                EXECUTE format('REASSIGN OWNED BY %%1$I TO app; DROP OWNED BY %%1$I; DROP ROLE %%1$I', each);
+              END LOOP;
+            END $$;
+            """.formatted(String.join(",", roles)));
+        Stream.concat(roles.stream(), Stream.of(DatabaseKey.ADMIN))
+                .forEach(role -> sql.append("ALTER ROLE " + role + " PASSWORD '" + key.password(role) + "';\n"));
+        text(SHORT, stdin -> stdin.write(sql.toString().getBytes(UTF_8)), "sql");
+    }
+
+    public Report status() throws IOException {
+        return new Report(text(SHORT, Input.NONE, "status"));
+    }
+
+    /** Finishes the current WAL segment after a commit and a restore point. */
+    public Report cut(String restorePoint) throws IOException {
+        return new Report(text(SHORT, Input.NONE, "cut", restorePoint));
+    }
+
+    /** Makes PostgreSQL retain each segment until it is stored, and reports the current time and segment. */
+    public Report archive() throws IOException {
+        return new Report(text(SHORT, Input.NONE, "archive"));
+    }
+
+    public byte[] segment(String name) throws IOException {
+        try (InputStream out = start(SHORT, Input.NONE, Map.of(), "segment", name)) {
+            byte[] content = out.readNBytes(SEGMENT_BYTES + 1);
+            if (content.length != SEGMENT_BYTES) {
+                throw new IOException("WAL segment " + name + " has the wrong size");
+            }
+            return content;
+        }
+    }
+
+    /** Lets PostgreSQL delete a segment. */
+    public void markStored(String segment) throws IOException {
+        text(SHORT, Input.NONE, "stored", segment);
+    }
+
+    /** Returns a tar archive. It ends only after another thread has stored the WAL that was written meanwhile. */
+    public InputStream baseBackup() throws IOException {
+        return start(LONG, Input.NONE, Map.of(), "base_backup");
+    }
+
+    public void readAllRows() throws IOException {
+        text(LONG, Input.NONE, "check");
+    }
+
+    public void importFrom(String importId, ImportSource source) throws IOException {
+        Map<String, String> variables = Map.of(
+                "SOURCE_HOST", source.host(),
+                "SOURCE_PORT", Integer.toString(source.port()),
+                "SOURCE_USER", source.user(),
+                "SOURCE_PASSWORD", source.password(),
+                "SOURCE_DATABASE", source.database(),
+                "SOURCE_SSLMODE", source.sslMode());
+        read(start(LONG, Input.NONE, variables, "import", importId));
+    }
+
+    private String text(Duration timeout, Input input, String... task) throws IOException {
+        return read(start(timeout, input, Map.of(), task));
+    }
+
+    private static String read(InputStream output) throws IOException {
+        try (output) {
+            byte[] bytes = output.readNBytes(MAX_OUTPUT);
+            if (bytes.length == MAX_OUTPUT) {
+                throw new IOException("the instance wrote too much output");
+            }
+            return new String(bytes, UTF_8);
+        }
+    }
+
+    private InputStream start(Duration timeout, Input input, Map<String, String> variables, String... task)
+            throws IOException {
+        List<String> argv = Stream.concat(Stream.of("sh", "-c", TASKS, "tasks.sh"), Stream.of(task))
+                .toList();
+        return commands.start(
+                instance.nodeId(),
+                instance.id(),
+                new InstanceCommands.Command(argv, variables, input, timeout),
+                abandoned);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.vt.control.postgres.guest;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The output of a task: one {@code name value} pair per line. Each accessor checks its value. */
+public final class Report {
+    private static final String SEGMENT = "[0-9A-F]{24}";
+    private static final String NUMBER = "\\d{1,16}";
+
+    private final Map<String, List<String>> values = new HashMap<>();
+
+    Report(String text) {
+        text.lines()
+                .map(line -> line.split(" ", 2))
+                .filter(pair -> pair.length == 2)
+                .forEach(pair ->
+                        values.computeIfAbsent(pair[0], _ -> new ArrayList<>()).add(pair[1]));
+    }
+
+    private String one(String name, String pattern) throws IOException {
+        List<String> found = values.getOrDefault(name, List.of());
+        if (found.size() != 1 || !found.getFirst().matches(pattern)) {
+            throw new IOException("the instance did not report a valid " + name);
+        }
+        return found.getFirst();
+    }
+
+    public Instant time() throws IOException {
+        return Instant.EPOCH.plus(Long.parseLong(one("time", NUMBER)), ChronoUnit.MICROS);
+    }
+
+    /** Returns the id of the last transaction that was committed since the server started, or 0. */
+    public long lastCommitId() throws IOException {
+        return values.containsKey("last_commit") ? Long.parseLong(one("last_commit", NUMBER)) : 0;
+    }
+
+    public String lastSegment() throws IOException {
+        return one("last_segment", SEGMENT);
+    }
+
+    /** Returns the finished segments that are not stored yet, oldest first. */
+    public List<String> pendingSegments() {
+        return values.getOrDefault("segment", List.of()).stream()
+                .filter(name -> name.matches(SEGMENT))
+                .sorted()
+                .toList();
+    }
+
+    public String version() throws IOException {
+        return one("version", "[0-9a-z.]{1,20}");
+    }
+
+    public long freeBytes() throws IOException {
+        return Long.parseLong(one("free_kb", "\\d{1,12}")) << 10;
+    }
+
+    public boolean readOnly() {
+        return values.containsKey("read_only");
+    }
+}

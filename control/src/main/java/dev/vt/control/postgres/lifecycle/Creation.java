@@ -1,0 +1,71 @@
+package dev.vt.control.postgres.lifecycle;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.vt.control.apps.app.Apps;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.project.Project;
+import dev.vt.control.apps.project.Projects;
+import dev.vt.control.apps.release.Release;
+import dev.vt.control.apps.release.ReleaseImages;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Edit;
+import dev.vt.control.framework.resource.Managed;
+import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.DatabaseKey;
+import dev.vt.control.postgres.guest.PostgresManifest;
+import dev.vt.eventlog.Owner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request for a new database. One batch creates it with its app, environment and release; {@link Provisioning} does the rest.
+ *
+ * @param origin null for an empty database
+ */
+public record Creation(
+        Project project,
+        String name,
+        ReleaseImages images,
+        long memoryBytes,
+        long diskBytes,
+        Database.@Nullable Origin origin,
+        boolean guarded) {
+    /** Returns the request for a copy with the source's project, image and sizes. */
+    public static Creation copyOf(
+            Services services, Database source, String name, Database.Origin origin, boolean guarded) {
+        return new Creation(
+                new Projects(services.context().state())
+                        .require(source.org(), requireNonNull(source.row().projectId())),
+                name,
+                services.apps()
+                        .releases
+                        .require(source.org(), source.spec().releaseId())
+                        .images(),
+                source.spec().memoryBytes(),
+                source.spec().diskBytes(),
+                origin,
+                guarded);
+    }
+
+    /** Returns the id of the new database. */
+    public String addTo(Draft draft, Services services) {
+        Edit<DatabaseEvent> edit = Database.TYPE
+                .add(draft, DatabaseEvent.CODEC, project.owner(), name)
+                .claimName();
+        String id = edit.key().id();
+        Owner app =
+                Apps.create(draft, project, Database.APP_PREFIX + name, "Runs the managed PostgreSQL database " + name);
+        String appId = requireNonNull(app.appId());
+        String envId = Envs.createProtected(draft, app, Database.ENV);
+        Release release =
+                services.apps().releases.create(draft, app, images, PostgresManifest.of(memoryBytes, diskBytes));
+        Managed.mark(draft, appId, edit.key());
+        Managed.mark(draft, envId, edit.key());
+        services.databases()
+                .putKey(draft, id, DatabaseKey.generate(services.context().random()));
+        Database.Spec spec = new Database.Spec(release.id(), images.app().imageRef(), memoryBytes, diskBytes);
+        edit.create(new DatabaseEvent.Created(name, appId, envId, spec, origin, guarded));
+        return id;
+    }
+}

@@ -1,0 +1,154 @@
+package dev.vt.control.postgres.lifecycle;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.vt.control.compute.exec.CommandFailedException;
+import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
+import dev.vt.control.postgres.archive.Archive;
+import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.Observation;
+import dev.vt.control.postgres.guest.PostgresInstance;
+import dev.vt.control.postgres.guest.Report;
+import dev.vt.kernel.ProblemException;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Observes one running database, keeps its roles current, and stores its WAL. Used by one thread at a time. */
+final class Monitor {
+    /** With the poll interval, this bounds the commits that are lost with a node. Each cut costs a whole segment. */
+    private static final Duration CUT_EVERY = Duration.ofSeconds(20);
+
+    /** Bounds one pass, so that the observation stays current during a backlog. */
+    private static final int MAX_SEGMENTS = 32;
+
+    private static final Duration SAVE_EVERY = Duration.ofSeconds(30);
+
+    private final Services services;
+    private final String id;
+    private Observation saved;
+    private Observation.@Nullable Archived archived;
+    private @Nullable List<String> roles;
+    private @Nullable String walError;
+    private Instant nextCut = Instant.MIN;
+
+    Monitor(Services services, String id) {
+        this.services = services;
+        this.id = id;
+        this.saved = services.databases().observation(id);
+        this.archived = saved.archived();
+    }
+
+    /**
+     * Runs one pass, and returns whether there is a backlog of WAL.
+     *
+     * @param urgent whether to store the latest commits now
+     * @param baseBackupError why the last base backup failed, if it did
+     */
+    boolean poll(Database database, PostgresInstance instance, boolean urgent, @Nullable String baseBackupError)
+            throws IOException {
+        Report status = instance.status();
+        String roleError = syncRoles(database, instance);
+        List<String> pending = database.backups() == null ? List.of() : status.pendingSegments();
+        int left = pending.size();
+        if (database.backups() != null) {
+            try (Archive archive = services.archives().open(database)) {
+                store(archive, instance, pending.subList(0, Math.min(left, MAX_SEGMENTS)));
+                left = Math.max(0, left - MAX_SEGMENTS);
+                if (left == 0) {
+                    advance(database, archive, instance, status, urgent);
+                }
+                walError = null;
+            } catch (IOException | ProblemException | MasterKeyUnavailableException e) {
+                // A restart of the instance also interrupts the copy. That is not a failed backup, and this call then
+                // throws.
+                instance.hasData();
+                walError = "cannot store WAL: " + Services.describe(e);
+            }
+        }
+        Observation.Server server = new Observation.Server(
+                status.version(),
+                status.freeBytes(),
+                status.readOnly(),
+                (long) left * PostgresInstance.SEGMENT_BYTES,
+                requireNonNullElse(roles, List.of()));
+        save(
+                new Observation(
+                        services.now(),
+                        instance.instance().releaseId(),
+                        server,
+                        roleError,
+                        archived,
+                        walError != null ? walError : baseBackupError),
+                urgent);
+        return left > 0 && walError == null;
+    }
+
+    /** Records that the database cannot be queried, or what its creation is doing. */
+    void report(String detail) {
+        save(new Observation(services.now(), saved.releaseId(), null, detail, archived, saved.backupError()), false);
+    }
+
+    /** Returns the error, if any. It must not stop the backup. */
+    private @Nullable String syncRoles(Database database, PostgresInstance instance) throws IOException {
+        try {
+            if (!database.roles().equals(roles)) {
+                instance.syncRoles(database.roles(), services.databases().key(id));
+                roles = database.roles();
+            }
+            return null;
+        } catch (CommandFailedException e) {
+            return "cannot update the roles: " + e.getMessage();
+        }
+    }
+
+    private static void store(Archive archive, PostgresInstance instance, List<String> segments) throws IOException {
+        for (String segment : segments) {
+            archive.putSegment(segment, instance.segment(segment));
+            instance.markStored(segment);
+        }
+    }
+
+    /** Moves the end of the restore window. A database without new commits needs no new segment for that. */
+    private void advance(Database database, Archive archive, PostgresInstance instance, Report status, boolean urgent)
+            throws IOException {
+        Observation.Archived last = archived;
+        boolean newBase = !database.baseBackups().isEmpty()
+                && (last == null
+                        || database.baseBackups().getLast().consistentAt().isAfter(last.lastCommitAt()));
+        if (last != null && !newBase && status.lastCommitId() == last.lastCommitId()) {
+            archived = last.extendedTo(status.time());
+        } else if (newBase || urgent || !services.now().isBefore(nextCut)) {
+            nextCut = services.now().plus(CUT_EVERY);
+            String restorePoint = services.context().ids().next("vt");
+            Report cut = instance.cut(restorePoint);
+            store(archive, instance, cut.pendingSegments());
+            archived = new Observation.Archived(
+                    restorePoint, cut.lastSegment(), cut.lastCommitId(), cut.time(), cut.time());
+        }
+    }
+
+    private void save(Observation next, boolean urgent) {
+        if (urgent
+                || !essentials(next).equals(essentials(saved))
+                || !next.at().isBefore(saved.at().plus(SAVE_EVERY))) {
+            services.change(id, (draft, _) -> services.databases().observe(draft, id, next));
+            saved = next;
+        }
+    }
+
+    /** Leaves out what changes with every poll. */
+    private static List<@Nullable Object> essentials(Observation observation) {
+        Observation.Server server = observation.server();
+        Observation.Archived wal = observation.archived();
+        return Arrays.asList(
+                observation.releaseId(),
+                server == null ? null : List.of(server.readOnly(), server.roles()),
+                observation.detail(),
+                wal == null ? null : wal.restorePoint(),
+                observation.backupError());
+    }
+}

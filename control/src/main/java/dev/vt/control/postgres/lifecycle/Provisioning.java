@@ -1,0 +1,105 @@
+package dev.vt.control.postgres.lifecycle;
+
+import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.compute.exec.CommandFailedException;
+import dev.vt.control.postgres.archive.Archive;
+import dev.vt.control.postgres.archive.DamagedArchiveException;
+import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.RestoreWindow;
+import dev.vt.control.postgres.guest.PostgresInstance;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Deploys a new database, and creates or restores its data directory. Thread-safe. */
+record Provisioning(Services services) {
+    /** How long a copy waits for its source to store the WAL up to the requested time. */
+    private static final Duration MAX_WAIT_FOR_WAL = Duration.ofMinutes(10);
+
+    /**
+     * Ends with the database running or failed.
+     *
+     * @param progress receives the current step
+     * @throws IOException if it should be called again later
+     */
+    void run(Database database, BooleanSupplier abandoned, Consumer<String> progress) throws IOException {
+        try {
+            deploy(database);
+            PostgresInstance instance = services.connect(database, abandoned);
+            Database.Origin origin = database.origin();
+            if (!instance.hasData()) {
+                progress.accept(
+                        origin == null ? "creating the data directory" : "restoring the backup and replaying WAL");
+                if (origin == null) {
+                    instance.initialize();
+                } else {
+                    restore(database, origin, instance);
+                }
+            }
+            services.append(database.id(), Database.Phase.CREATING, new DatabaseEvent.Initialized());
+        } catch (CommandFailedException | DamagedArchiveException e) {
+            fail(database, e);
+        } catch (ProblemException e) {
+            if (!Services.isPermanent(e.problem())) {
+                throw e;
+            }
+            fail(database, e);
+        }
+    }
+
+    private void fail(Database database, Exception cause) {
+        services.append(database.id(), Database.Phase.CREATING, new DatabaseEvent.Failed(Services.describe(cause)));
+    }
+
+    private void deploy(Database database) {
+        AppsDomain apps = services.apps();
+        if (apps.desired.of(database.envId()).isEmpty()) {
+            services.change(
+                    database.id(),
+                    (draft, _) ->
+                            services.secrets().confirmNone(draft, apps.envs.require(database.org(), database.envId())));
+            services.change(
+                    database.id(),
+                    (draft, _) -> services.deploy()
+                            .start(
+                                    draft,
+                                    apps.envs.require(database.org(), database.envId()),
+                                    apps.releases.require(
+                                            database.org(), database.spec().releaseId())));
+        }
+    }
+
+    private void restore(Database database, Database.Origin origin, PostgresInstance instance) throws IOException {
+        Database source = services.databases().get(origin.databaseId());
+        RestoreWindow window = services.databases()
+                .window(source)
+                .filter(found -> !origin.time().isBefore(found.from()))
+                .orElseThrow(() ->
+                        unrestorable("the backups of " + source.name() + " for " + origin.time() + " have expired"));
+        if (origin.time().isAfter(window.until())) {
+            if (services.now().isAfter(database.row().createdAt().plus(MAX_WAIT_FOR_WAL))) {
+                throw unrestorable(source.name() + " has not stored its WAL up to " + origin.time()
+                        + "; it can be restored " + window.describe());
+            }
+            throw new IOException("waiting for " + source.name() + " to store its latest WAL");
+        }
+        Database.BaseBackup base = window.baseFor(origin.time());
+        try (Archive archive = services.archives().open(source)) {
+            instance.restore(
+                    stdin -> archive.readBaseBackup(base, stdin),
+                    stdin -> archive.readSegments(
+                            base.firstSegment(), window.archived().lastSegment(), stdin),
+                    window.targetFor(origin.time()),
+                    services.databases().scrub(database.id()));
+        }
+    }
+
+    private static ProblemException unrestorable(String detail) {
+        return new ProblemException(Problem.of(ErrorCode.BACKUP_NOT_USABLE, detail));
+    }
+}

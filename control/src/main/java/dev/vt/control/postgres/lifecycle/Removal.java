@@ -1,0 +1,63 @@
+package dev.vt.control.postgres.lifecycle;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.apps.app.Apps;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.postgres.archive.Archive;
+import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.Databases;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.function.BiConsumer;
+
+/** Deletes what a database consists of, and later its backups. Thread-safe. */
+record Removal(Services services) {
+    void delete(Database database) {
+        AppsDomain apps = services.apps();
+        // The volume of a drill or a failed database has no data of its own.
+        boolean immediately = database.isDrill() || database.failure() != null;
+        BiConsumer<Draft, Database> releaseVolume = (draft, _) -> services.volumes()
+                .release(draft, apps.envs.find(database.org(), database.envId()).orElseThrow(), immediately);
+        // The first batch detaches the volume, and the second deletes it.
+        services.change(database.id(), releaseVolume);
+        services.change(database.id(), releaseVolume);
+        services.change(
+                database.id(),
+                (draft, _) -> Envs.delete(
+                        draft, apps.envs.find(database.org(), database.envId()).orElseThrow()));
+        services.change(database.id(), (draft, current) -> {
+            Apps.delete(draft, apps.apps.find(database.org(), database.appId()).orElseThrow());
+            Databases.edit(draft, current).delete(new DatabaseEvent.Deleted());
+            if (current.backups() == null) {
+                services.databases().forget(draft, database.id());
+            } else {
+                services.databases().setImportSource(draft, database.id(), null);
+                services.databases()
+                        .observe(draft, database.id(), services.databases().observation(database.id()));
+            }
+        });
+    }
+
+    /** Deletes the backups of a deleted database once their retention has ended. */
+    void purge(Database database) throws IOException {
+        Instant due = requireNonNull(database.row().deletedAt())
+                .plus(services.config().get().retention().deletedBackups());
+        if (services.now().isBefore(due)
+                || !services.databases().restoringFrom(database.id()).isEmpty()) {
+            return;
+        }
+        if (services.archives()
+                .stores()
+                .names()
+                .contains(requireNonNull(database.backups()).store())) {
+            try (Archive archive = services.archives().open(database)) {
+                archive.deleteAll();
+            }
+        }
+        services.change(database.id(), (draft, _) -> services.databases().forget(draft, database.id()));
+    }
+}

@@ -1,0 +1,186 @@
+#!/bin/sh
+# What the leader runs in a managed PostgreSQL instance: tasks.sh TASK [ARGUMENT...]. It sends this text with each call,
+# so the tasks must work with the start.sh of every release. Every task can be repeated after an interruption.
+set -eu
+umask 077
+volume=${PGDATA%/*}
+staging=$volume/staging
+export PGOPTIONS='-c default_transaction_read_only=off -c statement_timeout=0 -c client_min_messages=error'
+
+sql() { PGOPTIONS="$PGOPTIONS -c search_path=pg_catalog" psql -XqAt -v ON_ERROR_STOP=1 -U postgres -d postgres "$@"; }
+as_owner() { psql -XqAt -v ON_ERROR_STOP=1 -U admin -d app "$@"; }
+free_kb() { df -Pk "$volume" | awk 'NR == 2 { print $4 }'; }
+fail() {
+  echo "$1" >&2
+  exit 1
+}
+create_reserve() {
+  dd if=/dev/zero of="$volume/reserve.new" bs=1048576 count=64 2>/dev/null
+  mv "$volume/reserve.new" "$volume/reserve"
+}
+
+# The staging directory becomes the data directory in one rename. Until then, no client can connect.
+stop_staging() { [ ! -e "$staging/postmaster.pid" ] || pg_ctl -s -D "$staging" -m immediate stop 2>/dev/null || true; }
+clear_staging() {
+  stop_staging
+  rm -rf "$staging" "$volume/spool"
+  mkdir "$staging"
+}
+# start_staging [OPTION...]: returns when the server has finished its recovery.
+start_staging() {
+  trap stop_staging EXIT
+  trap 'exit 1' HUP TERM
+  postgres -D "$staging" -c config_file="$PGHOST/postgresql.conf" -c listen_addresses= -c archive_mode=off -c hot_standby=off \
+    -c restart_after_crash=off "$@" >"$PGHOST/staging.log" 2>&1 &
+  until pg_isready -q -U postgres; do
+    kill -0 $! 2>/dev/null || fail "$(grep -E 'FATAL|PANIC' "$PGHOST/staging.log" | grep -v 'the database system is' | head -n 1)"
+    sleep 1
+  done
+}
+shut_down_staging() { pg_ctl -s -D "$staging" -m fast -t 3600 stop; }
+publish_staging() {
+  shut_down_staging
+  create_reserve
+  mv "$staging" "$PGDATA"
+  sync -f "$volume" 2>/dev/null || sync
+}
+
+task_exists() { if [ -d "$PGDATA" ]; then echo yes; else echo no; fi; }
+
+task_initialize() {
+  clear_staging
+  # Unlike the locales of libc, the built-in one sorts alike in every image.
+  set -- --locale=C.UTF-8
+  if initdb --help | grep -q builtin-locale; then set -- --locale=C --locale-provider=builtin --builtin-locale=C.UTF-8; fi
+  initdb -D "$staging" -U postgres -A trust -E UTF8 --data-checksums --wal-segsize=4 "$@" >/dev/null
+  start_staging
+  sql -c 'CREATE ROLE app' -c 'CREATE DATABASE app OWNER app' -c 'CREATE ROLE admin LOGIN IN ROLE app' -c 'ALTER ROLE admin SET role = app'
+  publish_staging
+}
+
+# Reads a base backup.
+task_unpack() {
+  clear_staging
+  tar -xf - -C "$staging"
+  cat >/dev/null
+}
+
+# replay SETTING: reads WAL segments, each after a line with its name, until the recovery target in SETTING.
+task_replay() {
+  mkdir "$volume/spool"
+  # The restore_command reads no further ahead than PostgreSQL asks, so the WAL needs no space on the volume.
+  cat >"$PGHOST/next-segment.sh" <<'SCRIPT'
+spool=${PGDATA%/*}/spool
+case $1 in *.*) exit 1 ;; esac
+until [ -e "$spool/$1" ]; do
+  if [ -e "$spool/last" ] && ! expr "x$1" '>' "x$(cat "$spool/last")" >/dev/null; then exit 1; fi
+  read -r name <&3 || exit 1
+  dd of="$spool/$name" bs=1048576 count=4 iflag=fullblock <&3 2>/dev/null || exit 127
+  echo "$name" >"$spool/last"
+done
+mv "$spool/$1" "$2"
+SCRIPT
+  touch "$staging/recovery.signal"
+  exec 3<&0
+  start_staging -c restore_command="sh $PGHOST/next-segment.sh %f %p" -c "$1" -c recovery_target_timeline=current \
+    -c recovery_target_action=promote
+  shut_down_staging
+  rm -r "$volume/spool"
+}
+
+# Reads SQL that must succeed before the restored data becomes reachable.
+task_publish() {
+  script=$(cat)
+  start_staging
+  # With -c and a statement in front, psql interprets no backslash command, and the script is one transaction.
+  as_owner -v VERBOSITY=terse -c "SELECT; $script" >/dev/null
+  publish_staging
+}
+
+# Reads SQL for the superuser. It contains passwords, so no statement is logged.
+task_sql() {
+  PGOPTIONS="$PGOPTIONS -c log_statement=none -c log_min_error_statement=panic -c log_min_duration_statement=-1 -c log_error_verbosity=terse"
+  sql -d app -v VERBOSITY=terse >/dev/null
+}
+
+# Prints one line per fact.
+task_status() {
+  pg_isready -q -U postgres || fail "PostgreSQL is starting or stopping"
+  if [ ! -e "$volume/reserve" ]; then
+    sql -c CHECKPOINT
+    if [ "$(free_kb)" -gt 131072 ]; then create_reserve; fi
+  fi
+  if [ -e "$volume/reserve" ] && [ -s "$PGHOST/disk-full.conf" ]; then
+    : >"$PGHOST/disk-full.conf"
+    pg_ctl -s reload
+  fi
+  if [ -s "$PGHOST/disk-full.conf" ]; then echo 'read_only true'; fi
+  echo "free_kb $(free_kb)"
+  # The time is read first: a transaction that ended before it is then not newer than last_commit.
+  sql -c "SELECT 'time ' || (extract(epoch FROM clock_timestamp()) * 1e6)::bigint" \
+    -c "SELECT 'last_commit ' || xid FROM pg_last_committed_xact()" \
+    -c "SELECT 'version ' || split_part(current_setting('server_version'), ' ', 1)"
+  task_pending
+}
+
+# Lists the finished WAL segments that the backup store does not have. No restore needs the other files that PostgreSQL archives.
+task_pending() {
+  cd "$PGDATA/pg_wal/archive_status"
+  for marker in "$PGHOST"/stored/*; do [ -e "${marker##*/}.ready" ] || rm -f "$marker"; done
+  for file in *.ready; do
+    name=${file%.ready}
+    case $name in
+      '*') ;;
+      *.*) : >"$PGHOST/stored/$name" ;;
+      *) [ -e "$PGHOST/stored/$name" ] || echo "segment $name" ;;
+    esac
+  done
+}
+
+# Commits a transaction, marks the position after it, and finishes the segment that contains both.
+task_cut() {
+  sql -c "DO 'BEGIN PERFORM pg_current_xact_id(); END'" \
+    -c "SELECT 'last_commit ' || xid || E'\ntime ' || (extract(epoch FROM timestamp) * 1e6)::bigint FROM pg_last_committed_xact()" \
+    -c "SELECT 'last_segment ' || pg_walfile_name(pg_create_restore_point('$1'))" \
+    -c "DO 'BEGIN PERFORM pg_switch_wal(); END'"
+  task_pending
+}
+
+task_segment() { cat "$PGDATA/pg_wal/$1"; }
+task_stored() { : >"$PGHOST/stored/$1"; }
+
+# Starts to retain WAL until it is stored, and prints the current time and segment.
+task_archive() {
+  if [ ! -e "$volume/archiving" ]; then
+    : >"$volume/archiving"
+    sync -f "$volume" 2>/dev/null || sync
+  fi
+  sql -c "SELECT 'time ' || (extract(epoch FROM clock_timestamp()) * 1e6)::bigint" \
+    -c "SELECT 'last_segment ' || pg_walfile_name(pg_current_wal_lsn())"
+}
+
+# Ends only when the store has the WAL that makes the backup consistent.
+task_base_backup() { pg_basebackup -U postgres -D - -F tar -X none --checkpoint=fast --no-manifest; }
+
+# Reads every row, which also verifies the checksums of their pages.
+task_check() { pg_dump -U postgres -d app >/dev/null; }
+
+# import ID: copies the database that the SOURCE_* variables name, completely or not at all.
+task_import() {
+  [ ! -e "$volume/$1" ] || exit 0
+  tables=$(as_owner -c "SELECT count(*) FROM pg_stat_user_tables WHERE relid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')")
+  [ "$tables" = 0 ] || fail "the database is not empty; import into a new one"
+  # Only its owner may comment on an extension, and pg_dump cannot omit just those comments.
+  comments=$(as_owner -c "SELECT DISTINCT '--no-comments' FROM pg_extension WHERE extname <> 'plpgsql' AND extowner <> 'app'::regrole")
+  # If pg_dump fails, the dump is incomplete, and pg_restore rolls back.
+  PGHOST=$SOURCE_HOST PGPORT=$SOURCE_PORT PGUSER=$SOURCE_USER PGPASSWORD=$SOURCE_PASSWORD PGDATABASE=$SOURCE_DATABASE \
+    PGSSLMODE=$SOURCE_SSLMODE PGCONNECT_TIMEOUT=20 PGOPTIONS='' \
+    pg_dump -w -F custom -Z 0 --no-publications --no-subscriptions --no-tablespaces ${comments:+"$comments"} |
+    pg_restore -U admin -d app --single-transaction --no-owner --no-acl --no-tablespaces
+  : >"$volume/$1"
+  as_owner -c ANALYZE
+}
+
+task=$1
+shift
+"task_$task" "$@"

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.postgres.database;
+
+import org.jspecify.annotations.NullMarked;

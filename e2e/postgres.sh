@@ -1,0 +1,241 @@
+#!/usr/bin/env bash
+# Managed PostgreSQL in production mode, on four hosts: the server, a node with containers, a node with VMs, and the client.
+# Needs root, a mirror of Debian, micromamba and a built program (./dev build).
+# e2e/postgres.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+set -euo pipefail
+cd "$(dirname "$(readlink -f "$0")")/.."
+source scripts/common.sh
+source e2e/lib/assert.sh
+source e2e/lib/hosts.sh
+source e2e/lib/nodes.sh
+source e2e/lib/browser.sh
+hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-postgres}
+hosts_count=4
+nodes=(2 3)
+edges=()
+client_host=4
+nodes_begin postgres
+
+export VT_ORG=dev VT_PROJECT=stock VT_ENV=prod
+waiting=(--wait --wait-timeout 6m)
+small=(--memory 256Mi --disk 1Gi)
+
+all_steps() { printf '%s\n' up create store attach laptop upgrade restore before_deploy import full_disk drill console node_loss delete; }
+
+# show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see.
+show() {
+  say "   \$ vt ${*:2}"
+  expect_exit "$1" operator "${@:2}"
+  cat "$work/err" "$work/out" | tee "$work/all" | sed 's/^/     /' >&2
+}
+sql() { operator postgres connect "$1" -- -qAt -v ON_ERROR_STOP=1 -c "$2" </dev/null; }
+# has DATABASE CONDITION: tests its JSON with jq.
+has() { operator postgres describe "$1" --json | jq -e ".item | $2" >/dev/null; }
+problem() { grep -q "$1" <<<"$(operator doctor --problems --json)"; }
+remove() { operator postgres delete "$1" --yes "${waiting[@]}" >/dev/null 2>&1; }
+visit() { operator exec --app web --process web -- python3 -c \
+  'import urllib.request; print(urllib.request.urlopen("http://localhost:8080/visit", timeout=20).read().decode())' </dev/null; }
+deploy_web() {
+  sed -e '/^\[\[routes\]\]/,$d' "$@" samples/stock/web/vt.toml >"$home/web.toml"
+  operator deploy --app web --manifest "$home/web.toml" --image "$registry/dev/stock_web:1" --yes "${waiting[@]}" --json | jq -er .receipt.ids.deploy
+}
+
+step_up() {
+  samples/images/build.sh postgres17 postgres18 stock_web >"$home/images.log" 2>&1 || fail "the images could not be built"
+  hosts_up
+  start_server
+  expect_within 300 serves
+  local name nodes=(2) agent_flags=(--driver container --allow-weak-isolation)
+  join_all
+  for name in postgres17 postgres18 stock_web; do
+    skopeo copy --quiet "oci:guest/build/samples/images:$name" "oci:$home/$name:1"
+    operator image push "$home/$name" "$registry/dev/$name:1" >>"$home/images.log" 2>&1
+  done
+  operator config set "postgres.image=$registry/dev/postgres17:1" --yes >/dev/null
+  operator projects create stock >/dev/null
+  for name in web blog; do
+    operator apps create $name >/dev/null
+    operator envs create prod --app $name >/dev/null
+  done
+}
+
+step_create() {
+  show 0 postgres create main "${small[@]}" "${waiting[@]}"
+  expect_equal "$(sql main "SELECT current_user, current_setting('data_checksums'), current_setting('server_version_num')::int / 10000")" 'app|on|17' "the server"
+}
+
+step_store() {
+  expect_within 30 problem 'main is not backed up'
+  show 5 postgres fork main --as copy
+  expect_text "$work/all" 'no backup store'
+  mkdir "$home/store"
+  operator config set "backup.stores=[\"main=dir:$home/store\"]" --yes >/dev/null
+  expect_within 90 has main .backup.restorable_since
+  show 5 deploy --app pg-main --env db --release 1 --yes
+  expect_text "$work/all" 'managed PostgreSQL'
+}
+
+step_attach() {
+  show 0 postgres attach main --app web "${waiting[@]}"
+  deploy_web >/dev/null
+  expect_within 30 prints '"visits": 1' visit
+  show 0 postgres describe main
+  show 0 postgres list
+  show 0 export "$home/exported" --no-images --no-volumes
+  expect_text "$work/all" 'pg-main is a managed database'
+  show 0 plan "$home/exported" --prune
+  ! grep pg-main "$work/all" || fail "a prune would delete the app of the database"
+  show 5 postgres delete main --yes
+  expect_text "$work/all" 'vt postgres detach main --app web'
+}
+
+step_laptop() {
+  local forward url
+  ip netns exec "$(host "$client_host")" env VT_SERVER="$api_urls" VT_CA_FILE="$home/server/ca.pem" XDG_CONFIG_HOME="$home/client" \
+    XDG_DATA_HOME="$home/client" XDG_STATE_HOME="$home/client" "$vt_program" postgres port-forward main >"$home/forward.out" 2>"$home/forward.log" &
+  forward=$!
+  expect_within 60 grep -qs 'forwarding to' "$home/forward.log"
+  url=$(head -n 1 "$home/forward.out")
+  expect_within 20 prints '^1$' on "$client_host" psql -XAt "$url" -c 'SELECT count(*) FROM visits'
+  expect_exit 2 on "$client_host" psql -XAt "${url/admin:/admin:x}" -c 'SELECT 1'
+  kill $forward
+  wait $forward || true
+  # The same password does not work from an attached environment.
+  url=${url/127.0.0.1:15432/postgres.db.pg-main.dev.vt.internal}
+  operator exec --app web --process web -- python3 -c 'import sys, psycopg2; psycopg2.connect(sys.stdin.read().strip())' <<<"$url" 2>"$work/err" &&
+    fail "the role admin is reachable over the network"
+  expect_text "$work/err" 'pg_hba.conf rejects'
+}
+
+step_upgrade() {
+  show 2 postgres upgrade main --image "$registry/dev/postgres18:1"
+  expect_text "$work/all" 'the current one has 17 and the new one 18'
+  umoci config --image "$home/postgres17:1" --config.env REBUILT=yes
+  operator image push "$home/postgres17" "$registry/dev/postgres17:1" >>"$home/images.log" 2>&1
+  show 0 postgres upgrade main "${waiting[@]}"
+  expect_equal "$(operator exec --app pg-main --env db --reason test -- printenv REBUILT </dev/null)" yes "the variable of the new image"
+  expect_equal "$(sql main 'SELECT count(*) FROM visits')" 1 "the rows after the upgrade"
+}
+
+# write_ledger DATABASE COUNT: commits a row every 0.2 s, and prints its number and the time after each commit.
+write_ledger() {
+  seq "$2" | sed "s/.*/INSERT INTO ledger VALUES (&); SELECT &, to_char(clock_timestamp(), 'YYYY-MM-DD HH24:MI:SS.USOF'); DO 'BEGIN PERFORM pg_sleep(0.2); END';/" |
+    operator postgres connect "$1" -- -qAt -v ON_ERROR_STOP=1
+}
+
+step_restore() {
+  local row time
+  sql main 'CREATE TABLE ledger (n int); CREATE TABLE filler AS SELECT n, md5(n::text) FROM generate_series(1, 200000) n'
+  write_ledger main 100 >"$home/ledger"
+  while IFS='|' read -r row time; do
+    show 0 postgres restore main --to "$time" --as "at-$row" "${waiting[@]}"
+    expect_equal "$(sql "at-$row" 'SELECT count(*), max(n), (SELECT count(*) FROM filler) FROM ledger')" "$row|$row|200000" "the rows at $time"
+    remove "at-$row"
+  done < <(shuf -n "${VT_E2E_RESTORES:-2}" "$home/ledger")
+  show 5 postgres restore main --to 2d --as too-early
+  expect_text "$work/all" 'can be restored from'
+
+  echo 'DELETE FROM ledger WHERE n > 10; DROP TABLE filler;' >"$home/scrub.sql"
+  show 0 postgres fork main --as staging --scrub "$home/scrub.sql" "${waiting[@]}"
+  expect_equal "$(sql staging "SELECT count(*), (SELECT count(*) FROM pg_roles WHERE rolname ~ '^pgrole') FROM ledger")" '10|0' "the rows and roles of the fork"
+  remove staging
+}
+
+step_before_deploy() {
+  local deploy
+  deploy=$(deploy_web -e "s/^release_command.*/release_command = [\"python3\", \"-c\", \"import app; app.query('DELETE FROM visits; SELECT 1')\"]/")
+  expect_equal "$(sql main 'SELECT count(*) FROM visits')" 0 "the visits after the bad migration"
+  show 0 postgres restore main --before-deploy "$deploy" --as rescued "${waiting[@]}"
+  show 5 postgres attach rescued --app web
+  show 0 postgres attach rescued --app web --replace "${waiting[@]}"
+  expect_within 120 prints '^1 visits' operator exec --app web --process web -- python3 app.py report
+  expect_equal "$(sql main "SELECT count(*) FROM pg_roles WHERE rolname ~ '^pgrole'")" 0 "the roles of the replaced database"
+  show 0 postgres detach rescued --app web --yes
+  operator scale web=0 --app web --yes >/dev/null
+  remove rescued
+}
+
+# A major upgrade, as the manual describes it.
+step_import() {
+  operator postgres connect main --superuser -- -qc 'CREATE EXTENSION pg_buffercache' -c "CREATE ROLE mover LOGIN PASSWORD 'p@ss word' IN ROLE app" </dev/null
+  sql main 'CREATE EXTENSION citext; CREATE TABLE old AS SELECT n, n::text::citext AS note FROM generate_series(1, 5000) n'
+  show 0 postgres create moved --image "$registry/dev/postgres18:1" "${small[@]}" "${waiting[@]}"
+  operator envs network-policies create --app pg-main --env db --from pg-moved/db --port 5432 >/dev/null
+  local url='postgres://mover:p%40ss%20word@postgres.db.pg-main.dev.vt.internal/app'
+  operator postgres import moved "${waiting[@]}" <<<"$url" >"$work/out" 2>&1 && fail "an extension that needs a superuser was created"
+  expect_text "$work/out" 'permission denied to create extension "pg_buffercache"'
+  show 0 postgres connect moved --superuser -- -c 'CREATE EXTENSION pg_buffercache'
+  operator postgres import moved "${waiting[@]}" <<<"$url" >&2
+  expect_equal "$(sql moved "SELECT count(*), current_setting('server_version_num')::int / 10000 FROM old")" '5000|18' "the imported rows"
+}
+
+# WAL fills the disk while the store is unreachable.
+step_full_disk() {
+  expect_within 90 has moved .backup.restorable_since
+  operator postgres connect moved --superuser -- -qc "COPY (SELECT) TO PROGRAM 'fallocate -l 500M ../ballast'" </dev/null
+  mv "$home/store" "$home/store-away"
+  sql moved 'CREATE TABLE churn AS SELECT 0 AS n'
+  for _ in $(seq 150); do echo "UPDATE churn SET n = n + 1 RETURNING n; DO 'BEGIN PERFORM pg_switch_wal(); END';"; done |
+    operator postgres connect moved --superuser -- -qAt -v ON_ERROR_STOP=1 >"$home/churn" && fail "the disk did not fill"
+  expect_within 120 has moved '.status == "read_only" and .backup.error'
+  show 0 postgres describe moved
+  problem 'moved is read-only' || fail "the full disk is not reported"
+  problem 'backup of database moved is failing' || fail "the failed backup is not reported"
+  expect_exit 1 sql moved 'UPDATE churn SET n = 0'
+  mv "$home/store-away" "$home/store"
+  expect_within 180 has moved '.status == "ready" and (.backup.error | not)'
+  expect_equal "$(sql moved 'SELECT n FROM churn')" "$(tail -n 1 "$home/churn")" "the last acknowledged commit"
+  show 0 postgres resize moved --disk 2Gi --memory 384Mi "${waiting[@]}"
+  has moved '.free_bytes > 1e9' || fail "the disk has not grown"
+  expect_equal "$(sql moved "UPDATE churn SET n = 0 RETURNING current_setting('shared_buffers')")" 96MB "the buffers"
+  ! problem 'database moved' || fail "the problem remains"
+}
+
+step_drill() {
+  show 0 postgres drill moved "${waiting[@]}"
+  remove moved
+}
+
+step_console() {
+  local link
+  [ -d "$home/browser" ] || trust_server_in_browser
+  link=$(operator dashboard --no-open 2>/dev/null)
+  VT_E2E_SIGN_IN=$link run_journey databases.ts e2e/postgres.sh
+}
+
+# The node dies under writes. The database is restored in a VM on another node.
+step_node_loss() {
+  local writer pid acknowledged restored
+  operator tokens create --kind node --format ids >"$home/token"
+  on 3 "$vt_program" agent enroll --data-dir "$home/agent-3" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
+    --token-file "$home/token" --name node-3 >&2
+  mkdir -p "$run/3"
+  start_agent 3
+  sql main 'DROP TABLE IF EXISTS ledger; CREATE TABLE ledger (n int)'
+  write_ledger main 2000 >"$home/ledger" &
+  writer=$!
+  expect_within 300 online 2
+  expect_within 180 grep -q "^$((300 + RANDOM % 150))|" "$home/ledger"
+  stop_role KILL agent-2
+  for pid in $(vm_pids 2); do kill -KILL "$pid" 2>/dev/null || true; done
+  wait $writer || true
+  acknowledged=$(tail -n 1 "$home/ledger")
+  expect_within 120 online 1
+  expect_within 60 has main '.status == "unavailable"'
+  show 5 postgres fork main --as too-late
+  show 0 postgres restore main --as recovered --wait --wait-timeout 10m
+  restored=$(sql recovered 'SELECT count(*) FROM ledger HAVING count(*) = max(n)')
+  local lost=$(($(date -d "${acknowledged#*|}" +%s) - $(date -d "$(sed -n "s/^$restored|//p" "$home/ledger")" +%s)))
+  say "   $restored of ${acknowledged%|*} commits were restored; $lost s were lost"
+  [ $lost -le 45 ] || fail "more than 45 s were lost"
+  expect_within 240 has recovered .backup.restorable_since
+}
+
+step_delete() {
+  show 0 postgres delete main --yes "${waiting[@]}"
+  expect_text "$work/all" 'vt postgres restore pg_'
+  expect_equal "$(operator apps list --json | jq -r '[.items[].name] | sort | join(" ")')" 'blog pg-recovered web' "the apps"
+  show 0 cluster verify
+}
+
+run_steps postgres "$@"
