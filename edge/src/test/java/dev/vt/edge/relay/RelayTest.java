@@ -375,6 +375,7 @@ class RelayTest {
                     assertThat(each.getInputStream().read()).isEqualTo('A');
                 }
                 RelayFixture.assertReset(port, new byte[] {1});
+                RelayFixture.await(() -> !limited.refused.isEmpty());
                 assertThat(limited.refused).containsExactly(EndReason.LIMIT_CLIENT);
             }
             limited.nextEnded();
