@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.HttpMethod;
 import dev.vt.control.testing.People;
+import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
@@ -22,13 +23,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class StepUpTest {
     /**
-     * The operations on members, roles, principals, enrollment tokens, configuration, servers, the CA, gossip keys, revocation and
-     * org deletion. Creating a token or a browser CLI session and approving a device login are included because their
+     * The operations on members, roles, principals, enrollment tokens, configuration, servers, the CA, gossip keys, revocation,
+     * org deletion and the export of secrets. Creating a token or a browser CLI session and approving a device login are included because their
      * credentials never need step-up, so a stolen cookie must not be exchanged for one.
      */
     private static final Pattern LISTED = Pattern.compile(
             "(members|users|service_principals|enrollment_tokens|servers|cluster\\.(authority|gossip_keys)|auth\\.totp)\\..*"
-                    + "|config\\.(set|rollback)|(tokens|cli_sessions)\\.create|auth\\.device\\.decide|(nodes|edges)\\.revoke|nodes\\.delete|orgs\\.delete");
+                    + "|config\\.(set|rollback)|(tokens|cli_sessions)\\.create|auth\\.device\\.decide|(nodes|edges)\\.revoke|nodes\\.delete|orgs\\.delete|secrets\\.export");
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([^}]*)}");
     private static final String EMAIL = "ada@example.com";
@@ -57,7 +58,16 @@ class StepUpTest {
                         Json.object().put("operator", true));
         People.Person all = People.signIn(server, person.userId(), EMAIL);
         Map<String, String> ids = Map.of(
-                "org_id", server.orgId(), "member_id", member(), "principal_id", principal(), "user_id", all.userId());
+                "org_id",
+                server.orgId(),
+                "member_id",
+                member(),
+                "principal_id",
+                principal(),
+                "user_id",
+                all.userId(),
+                "env_id",
+                Shop.on(server).envId());
         server.advance(Duration.ofMinutes(11));
 
         List<Endpoint> asking = server.control().endpoints().stream()
