@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestClient;
+import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
@@ -61,9 +62,16 @@ class SecretExportTest {
         server.advance(Duration.ofMinutes(11));
         assertThat(export.apply(cli).code()).isEqualTo("step_up_required");
         assertThat(export.apply(owner.console()).code()).isEqualTo("step_up_required");
-        assertThat(shop.client().get(shop.org() + "/audit").json().path("items").valueStream())
-                .filteredOn(entry -> entry.path("action").asText().equals("secrets.export")
-                        && entry.path("decision").asText().equals("allow"))
-                .hasSize(2);
+        TestNode.await(
+                "both exports are audited",
+                () -> shop.client()
+                                .get(shop.org() + "/audit")
+                                .json()
+                                .path("items")
+                                .valueStream()
+                                .filter(entry -> entry.path("action").asText().equals("secrets.export")
+                                        && entry.path("decision").asText().equals("allow"))
+                                .count()
+                        == 2);
     }
 }

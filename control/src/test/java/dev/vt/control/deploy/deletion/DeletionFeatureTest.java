@@ -69,8 +69,12 @@ class DeletionFeatureTest {
         }
         assertThat(client.get(shop.env()).code()).isEqualTo("resource_deleted");
         assertThat(client.get(shop.org() + "/volumes").json().path("items")).isEmpty();
-        assertThat(client.get(shop.org() + "/audit").json().findValuesAsText("action"))
-                .contains("routes.delete", "volumes.delete");
+        TestNode.await(
+                "audited",
+                () -> client.get(shop.org() + "/audit")
+                        .json()
+                        .findValuesAsText("action")
+                        .containsAll(List.of("routes.delete", "volumes.delete")));
         assertThat(cascade(client, project).receiptStatus()).isEqualTo("unchanged");
     }
 

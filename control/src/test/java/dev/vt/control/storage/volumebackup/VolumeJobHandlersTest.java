@@ -131,7 +131,7 @@ class VolumeJobHandlersTest {
 
         TestReply granted = shop.client().post(download, Json.object());
         assertThat(granted.json().at("/resource/instance_id").asText()).isEqualTo(id);
-        assertThat(get("/audit").findValuesAsText("action")).contains("snapshot.download");
+        await("audited", () -> get("/audit").findValuesAsText("action").contains("snapshot.download"));
         Shop stranger = shop.inAnotherOrg("stranger");
         assertThat(stranger.client()
                         .post(stranger.org() + "/snapshots/" + id + "/download", Json.object())
