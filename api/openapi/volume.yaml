@@ -72,7 +72,7 @@ paths:
   /v1/orgs/{org_id}/volumes/{volume_id}/resize:
     post:
       operationId: volumes.resize
-      summary: Grow a volume; the new size applies at the next start of its process
+      summary: Grow a volume and its file system, also while it is in use
       requestBody:
         required: true
         content:

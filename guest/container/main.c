@@ -3,6 +3,7 @@
 //   vt-container --dir DIR --first-uid N --init FILE [--root FILE] [--scratch FILE] [--nic NAME] [--hide PATH]...
 //                [--volume FILE UUID ro|rw PATH]... -- RUNTIME create...
 //   vt-container freeze|thaw …   see volume.h
+//   vt-container grow …          see volume.h
 //   vt-container convert …       see convert.h
 //   vt-container features        prints "volumes"; a launcher that predates volumes would ignore --volume
 //
@@ -166,6 +167,9 @@ int main(int argc, char **argv) {
     }
     if (argc == 5 && strcmp(argv[1], "freeze") == 0) {
         return volume_freeze(argv[2], argv[3], atoi(argv[4]));
+    }
+    if (argc == 4 && strcmp(argv[1], "grow") == 0) {
+        return volume_grow(argv[2], argv[3]);
     }
     if (argc == 4 && strcmp(argv[1], "thaw") == 0) {
         return volume_thaw(argv[2], argv[3]);

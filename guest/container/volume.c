@@ -43,17 +43,21 @@ static bool has_uuid(int disk, const char *expected) {
 
 static int open_root(int tree) { return openat(tree, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC); }
 
-// A file system that cannot grow is still usable, so a failure is only reported.
-static void grow(int tree, int disk) {
+static bool resize_to_file(int root, int disk) {
     struct stat file;
     struct statfs fs;
-    int root = open_root(tree);
     if (root < 0 || fstat(disk, &file) < 0 || fstatfs(root, &fs) < 0) {
         die("read the size of a volume");
     }
     uint64_t blocks = (uint64_t)file.st_size / (uint64_t)fs.f_bsize;
+    return ioctl(root, EXT4_IOC_RESIZE_FS, &blocks) == 0;
+}
+
+// A file system that cannot grow is still usable, so a failure is only reported.
+static void grow(int tree, int disk) {
+    int root = open_root(tree);
     // Without CAP_SYS_RESOURCE the kernel refuses even the current size. The agent then grows volumes by converting them.
-    if (ioctl(root, EXT4_IOC_RESIZE_FS, &blocks) < 0 && errno != EPERM) {
+    if (!resize_to_file(root, disk) && errno != EPERM) {
         fprintf(stderr, "a volume's file system was not grown: %s\n", strerror(errno));
     }
     close(root);
@@ -139,6 +143,21 @@ static int open_mounted(const char *loop, const char *file) {
         die("open the file system on %s", loop);
     }
     return root;
+}
+
+int volume_grow(const char *loop, const char *file) {
+    int root = open_mounted(loop, file);
+    if (root < 0) {
+        return EXIT_NOT_MOUNTED;
+    }
+    int device = open(loop, O_RDONLY | O_CLOEXEC);
+    if (device < 0 || ioctl(device, LOOP_SET_CAPACITY, 0) < 0) {
+        die("resize %s", loop);
+    }
+    if (!resize_to_file(root, open(file, O_PATH | O_CLOEXEC))) {
+        die("grow the file system");
+    }
+    return 0;
 }
 
 int volume_freeze(const char *loop, const char *file, int seconds) {

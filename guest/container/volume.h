@@ -1,4 +1,4 @@
-// Mounts and freezes the volumes of a container. The agent passes only devices that no VM has written.
+// Mounts, grows and freezes the volumes of a container. The agent passes only devices that no VM has written.
 #ifndef VT_VOLUME_H
 #define VT_VOLUME_H
 
@@ -14,6 +14,9 @@ struct volume {
 
 // Locks the volume, grows its file system to the size of its file, and mounts it below "rootfs" with shifted owners. Exits on failure.
 void volume_mount(const struct volume *volume, size_t index, long first_uid);
+
+// vt-container grow LOOP FILE: grows the loop device and its mounted file system to the size of the file.
+int volume_grow(const char *loop, const char *file);
 
 // vt-container freeze LOOP FILE SECONDS: freezes the file system, prints one line, and thaws it when standard input ends or the time is
 // up, so a killed agent leaves nothing frozen. Returns 0 only if the file system stayed frozen until the input ended.

@@ -18,6 +18,7 @@
 #include "forward.h"
 #include "frame.h"
 #include "freeze.h"
+#include "grow.h"
 #include "identity.h"
 #include "initlog.h"
 #include "ipv4_ports.h"
@@ -360,7 +361,7 @@ static void stop(int signal, int grace_ms) {
 }
 
 void boot_child_ended(pid_t pid, int status) {
-    if (freeze_child_ended(pid, status) || exec_child_ended(pid, status) || pid != boot.workload.leader) {
+    if (freeze_child_ended(pid, status) || grow_child_ended(pid, status) || exec_child_ended(pid, status) || pid != boot.workload.leader) {
         return;
     }
     boot.workload.leader = boot.phase == ENDED ? 0 : boot.workload.leader;
@@ -552,6 +553,8 @@ static void on_message(const struct json *message) {
         on_freeze(message, true);
     } else if (strcmp(type, "fs_thaw") == 0) {
         on_freeze(message, false);
+    } else if (strcmp(type, "fs_grow") == 0) {
+        grow_on_message(message, &boot.config, boot.phase == PRESTART || boot.phase == RUNNING);
     } else if (strcmp(type, "hold") == 0) {
         bool held = json_integer(json_member(message, "timeout_ms"), 1, HOLD_MS_MAX, &number) && family_hold_all(true);
         if (held) {

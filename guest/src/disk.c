@@ -46,21 +46,35 @@ bool disk_is_ext4_with(const unsigned char *block, const unsigned char uuid[16])
     return is_ext4(block) && memcmp(block + EXT4_UUID_AT, uuid, 16) == 0;
 }
 
-void disk_grow(const char *device, const char *path, uint64_t bytes) {
-    struct statfs fs;
+uint64_t disk_size(const char *device) {
+    uint64_t bytes = 0;
     int disk = open(device, O_RDONLY | O_CLOEXEC);
+    if (disk < 0) {
+        return 0;
+    }
+    bool known = ioctl(disk, BLKGETSIZE64, &bytes) == 0;
+    close(disk);
+    return known ? bytes : 0;
+}
+
+int disk_resize(const char *path, uint64_t bytes) {
+    struct statfs fs;
     int root = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (disk >= 0 && root >= 0 && (bytes > 0 || ioctl(disk, BLKGETSIZE64, &bytes) == 0) && fstatfs(root, &fs) == 0 && fs.f_bsize > 0) {
+    if (root < 0) {
+        return errno;
+    }
+    int error = EINVAL;
+    if (fstatfs(root, &fs) == 0 && fs.f_bsize > 0) {
         uint64_t blocks = bytes / (uint64_t)fs.f_bsize;
-        // As many as there are changes nothing.
-        if (ioctl(root, EXT4_IOC_RESIZE_FS, &blocks) < 0) {
-            initlog("volumes", "not_grown", strerror(errno));
-        }
+        error = ioctl(root, EXT4_IOC_RESIZE_FS, &blocks) == 0 ? 0 : errno;
     }
-    if (root >= 0) {
-        close(root);
-    }
-    if (disk >= 0) {
-        close(disk);
+    close(root);
+    return error;
+}
+
+void disk_grow(const char *device, const char *path, uint64_t bytes) {
+    int error = disk_resize(path, bytes > 0 ? bytes : disk_size(device));
+    if (error != 0) {
+        initlog("volumes", "not_grown", strerror(error));
     }
 }

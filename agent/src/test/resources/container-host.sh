@@ -1,6 +1,6 @@
 #!/bin/sh
 # container-host.sh BUNDLE DIRECTORY: fills DIRECTORY with the root file system of a machine that runs one container with a volume.
-# The volume's file system has 8 MiB, and its device 32 MiB. The machine runs /start.
+# The volume's file system has 8 MiB, and its device 32 MiB, then 64 MiB while the container runs. The machine runs /start.
 set -eu
 bundle=$1
 mkdir -p "$2/bin" "$2/image/bin" "$2/image/home/app" "$2/files" "$2/bundle"
@@ -29,7 +29,7 @@ rm -r image files
 cat > bundle/config.json << 'END'
 {"ociVersion": "1.0.0", "root": {"path": "rootfs"},
  "process": {"cwd": "/", "user": {"uid": 1000, "gid": 1001}, "args": ["/bin/busybox", "sh", "-c",
-   "cd /home/app; echo changed >> private; cat private; stat -c '%n %u:%g' / private /data/note; stat -c %a .; cat /data/note; df -m /data | awk 'NR == 2 {print ($2 > 20)}'"]},
+   "cd /home/app; echo changed >> private; cat private; stat -c '%n %u:%g' / private /data/note; stat -c %a .; cat /data/note; df -m /data | awk 'NR == 2 {print ($2 > 20)}'; echo started >> /data/note; until grep -q grown /data/note; do sleep 0.1; done; df -m /data | awk 'NR == 2 {print ($2 > 50)}'"]},
  "mounts": [{"destination": "/proc", "type": "proc", "source": "proc"}, {"destination": "/dev", "type": "tmpfs", "source": "tmpfs"},
    {"destination": "/run/vt/image", "type": "bind", "source": "image", "options": ["bind", "ro", "nosuid", "nodev"]}],
  "linux": {"namespaces": [{"type": "mount"}, {"type": "pid"}, {"type": "user"}],
@@ -44,7 +44,12 @@ insmod /loop.ko
 vt-container convert /untrusted.raw /volume.raw
 truncate -s 32M /volume.raw
 vt-container --dir /bundle --first-uid 1879048192 --init /bin/busybox --root /image.squashfs --volume /volume.raw $uuid rw /data -- sh -ec '
-  /usr/bin/crun --cgroup-manager=disabled run test
+  /usr/bin/crun --cgroup-manager=disabled run test &
+  until grep -q started rootfs/data/note; do sleep 0.1; done
+  truncate -s 64M /volume.raw
+  vt-container grow \$(cat volume0) /volume.raw
+  echo grown >> rootfs/data/note
+  wait \$!
   vt-container freeze \$(cat volume0) /volume.raw 10 < /dev/null
   echo 1 > pid'
 echo finished

@@ -83,7 +83,7 @@ export function Resize({ volume }: VolumeProps) {
       label="Resize"
       title={`Resize ${volume.name}`}
       needs="developer"
-      description={`The volume has ${formatBytes(volume.size_bytes)} and can only grow. The new size applies when its process next starts.`}
+      description={`The volume has ${formatBytes(volume.size_bytes)} and can only grow. Its process keeps running. The status shows if the new size needs a restart.`}
       fields={{ size: { ...SIZE_FIELD, min, initial: String(min) } }}
       command={({ size }) => ['vt', 'volumes', 'resize', volume.name, '--size', `${size}Gi`, '--org', org.name]}
       run={({ size }, key) =>

@@ -52,6 +52,7 @@ class ContainersOnGuestKernelTest extends NodeWithVolumes {
                 2700
                 from a vm
                 1
+                1
                 frozen
                 finished
                 """);

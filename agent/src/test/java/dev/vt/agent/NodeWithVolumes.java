@@ -16,6 +16,7 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.api.proto.OpenExec;
 import dev.vt.api.proto.ToNode;
+import dev.vt.api.proto.VolumeStatus;
 import dev.vt.runtime.host.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,6 +126,23 @@ abstract class NodeWithVolumes {
         plan(List.of(volume));
         server.awaitStatus(instance.id(), "stopped", BOOT);
         server.awaitVolume(volume.volumeId(), "available", BOOT);
+    }
+
+    /** Waits until a volume reports this size, or a reason for not having it. */
+    VolumeStatus awaitGrowth(String volumeId, long bytes) {
+        return Await.value(
+                "growth of " + volumeId,
+                BOOT,
+                () -> server.volumes.stream()
+                        .filter(status -> status.getVolumeId().equals(volumeId))
+                        .filter(status -> status.getSizeBytes() == bytes
+                                || !status.getReasonCode().isEmpty())
+                        .findFirst());
+    }
+
+    long fileSystemKib(Workloads in, String path) {
+        return Long.parseLong(run(in, "busybox df -k " + path + " | busybox awk 'NR==2 {print $2}'")
+                .strip());
     }
 
     Path device(String volumeId) {

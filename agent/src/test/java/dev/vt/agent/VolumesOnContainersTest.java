@@ -8,6 +8,7 @@ import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.PlannedVolume.Desired;
 import dev.vt.api.node.VolumeJob;
 import dev.vt.api.proto.InstanceStatus;
+import dev.vt.api.proto.VolumeStatus;
 import dev.vt.os.DiskFile;
 import dev.vt.runtime.host.FileTrees;
 import dev.vt.runtime.host.HostCommand;
@@ -67,10 +68,28 @@ class VolumesOnContainersTest extends NodeWithVolumes {
         assertThat(run(second, "echo second >> /srv/a/x; cat /srv/a/x; busybox stat -c %u:%g /srv/a/x"))
                 .isEqualTo("first\nsecond\n1000:1000\n");
         assertThat(run(second, "ls /srv/b; echo no > /srv/b/x; echo $?")).isEqualTo("index.html\n1\n");
-        assertThat(Long.parseLong(run(second, "busybox df -k /srv/a | busybox awk 'NR==2 {print $2}'")
-                        .strip()))
-                .isGreaterThan(900_000);
+        assertThat(fileSystemKib(second, "/srv/a")).isGreaterThan(900_000);
         assertThat(agent.log()).doesNotContain("volume conversion started volume=" + B);
+    }
+
+    /** {@link ContainersOnGuestKernelTest} covers the growth itself on a test host without the capability. */
+    @Test
+    void aVolumeGrowsInUseOrReportsTheMissingCapability() throws Exception {
+        Workloads one = started(1, Desired.CREATE);
+        PlannedVolume larger = volume(A, UUID_A, GIB, Desired.PRESENT);
+        plan(List.of(larger), one.running(1));
+
+        VolumeStatus outcome = awaitGrowth(A, GIB);
+
+        if (!HostCommand.run(List.of("setpriv", "--dump")).contains("sys_resource")) {
+            assertThat(outcome.getReasonCode()).isEqualTo("volume_restart_required");
+            assertThat(outcome.getDetail()).contains("CAP_SYS_RESOURCE");
+            stop(one, larger);
+            one = writer(2).mounts(mount(A, UUID_A, "/data", false));
+            plan(List.of(larger), one.running(1));
+            server.awaitStatus(one.id(), "ready", BOOT);
+        }
+        assertThat(fileSystemKib(one, "/data")).isGreaterThan(900_000);
     }
 
     @Test

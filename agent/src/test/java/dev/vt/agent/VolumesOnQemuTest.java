@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.Workloads;
+import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.PlannedVolume.Desired;
 import dev.vt.api.proto.InstanceStatus;
 import dev.vt.os.DiskFile;
@@ -56,9 +57,7 @@ class VolumesOnQemuTest extends NodeWithVolumes {
         server.awaitStatus(second.id(), "ready", BOOT);
         assertThat(run(second, "cat /srv/a/x /srv/b/x")).isEqualTo("first\nsecond\n");
         assertThat(run(second, "echo no > /srv/b/x; echo $?")).isEqualTo("1\n");
-        assertThat(Long.parseLong(run(second, "busybox df -k /srv/a | busybox awk 'NR==2 {print $2}'")
-                        .strip()))
-                .isGreaterThan(1_900_000);
+        assertThat(fileSystemKib(second, "/srv/a")).isGreaterThan(1_900_000);
         assertThat(Files.size(device(A))).isEqualTo(2 * GIB);
 
         plan(List.of(volume(A, UUID_A, 2 * GIB, Desired.DELETED)));
@@ -73,6 +72,27 @@ class VolumesOnQemuTest extends NodeWithVolumes {
         assertThat(Files.exists(device(B)))
                 .as("a volume that is missing from the plan is left untouched")
                 .isTrue();
+    }
+
+    @Test
+    void aVolumeGrowsUnderAWriterUnlessItIsReadOnly() throws Exception {
+        Workloads one = writer(1).mounts(mount(B, UUID_B, "/data", false), mount(A, UUID_A, "/srv", true));
+        plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE), volume(B, UUID_B, GIB, Desired.CREATE)), one.running(1));
+        server.awaitStatus(one.id(), "ready", BOOT);
+        startExec(
+                one, "while :; do busybox dd if=/dev/zero of=/data/busy bs=64k count=16 conv=fsync 2> /dev/null; done");
+        Await.until("writing", () -> run(one, "ls /data").contains("busy"));
+
+        PlannedVolume larger = volume(B, UUID_B, 3 * GIB, Desired.PRESENT);
+        plan(List.of(volume(A, UUID_A, 2 * GIB, Desired.PRESENT), larger), one.running(1));
+
+        assertThat(awaitGrowth(B, 3 * GIB).getReasonCode()).isEmpty();
+        assertThat(fileSystemKib(one, "/data")).isGreaterThan(2_900_000);
+        assertThat(awaitGrowth(A, 2 * GIB).getDetail()).contains("mounted read-only");
+        assertThat(Files.size(device(A))).isEqualTo(GIB);
+        assertThat(server.volumeHistory(B)).containsOnlyOnce("attaching");
+        stop(one, larger);
+        HostCommand.run(List.of("e2fsck", "-f", "-n", device(B).toString()));
     }
 
     /** Each check that rejects an attachment reports its own detail code. */

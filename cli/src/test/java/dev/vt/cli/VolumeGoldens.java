@@ -74,6 +74,24 @@ final class VolumeGoldens extends GoldenCases {
                 "volumes resize shop-prod-data --size 40Gi",
                 one.andThen(api ->
                         changed(api, "POST " + item + "/resize", "volumes.resize", attached, "volume=" + VOLUME)));
+        String reason = "\"reason_code\":null,\"detail\":null";
+        String pending = attached.replace(
+                reason, "\"reason_code\":\"volume_growth_pending\",\"detail\":\"waiting for the node\"");
+        String deferred = attached.replace(
+                reason, "\"reason_code\":\"volume_restart_required\",\"detail\":\"the volume is mounted read-only\"");
+        Consumer<StubApi> growing = api -> changed(
+                api.on("GET " + O + "/volumes", page(attached)),
+                "POST " + item + "/resize",
+                "volumes.resize",
+                pending,
+                "volume=" + VOLUME);
+        String resize = "volumes resize shop-prod-data --size 40Gi --wait";
+        text("volumes-resize-wait", resize, growing.andThen(api -> api.on("GET " + item, attached)));
+        text(
+                "volumes-resize-pending",
+                resize + " --wait-timeout 0s",
+                growing.andThen(api -> api.on("GET " + item, pending)));
+        text("volumes-resize-deferred", resize, growing.andThen(api -> api.on("GET " + item, deferred)));
         both(
                 "volumes-delete",
                 "volumes delete shop-prod-data --yes",

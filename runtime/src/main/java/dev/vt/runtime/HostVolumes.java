@@ -32,6 +32,14 @@ public interface HostVolumes {
     /** Returns whether a file system grows to the size of its device when it is mounted. If not, convert it. */
     boolean growsWhenMounted();
 
+    /**
+     * Extends a mounted volume's device and grows its file system. Requires {@link #growsWhenMounted}. Idempotent, and
+     * may be called concurrently with other calls for the VM.
+     *
+     * @throws VmDriverException if the file system was not grown
+     */
+    void grow(String vmId, Path device, long bytes, Duration limit) throws InterruptedException;
+
     /** Returns whether the host has mounted this device for the VM. */
     boolean isMounted(String vmId, Path device);
 

@@ -231,7 +231,8 @@ public interface VmDriver extends AutoCloseable {
     }
 
     /**
-     * Notifies a running or paused guest that a disk has grown, extending the file if necessary.
+     * Notifies a running or paused guest that a disk has grown, extending the file if necessary. May be called
+     * concurrently with other calls for the VM.
      *
      * @param disk the 0-based index in the spec
      * @param bytes at least the current size

@@ -162,6 +162,11 @@ final class FirmwareGuest implements GuestChannel {
     }
 
     @Override
+    public Growth growFileSystem(String fsUuid, long bytes, Duration timeout) {
+        return Growth.UNSUPPORTED;
+    }
+
+    @Override
     public boolean freeze(String fsUuid, Duration thawAfter, Duration timeout) {
         return false;
     }

@@ -103,12 +103,21 @@ public final class VmProvisioner {
         if (spec.mounts().stream().anyMatch(mount -> !MountPaths.isAllowed(mount.path()))) {
             throw new BootException("volume_attach_failed", "path_invalid", null);
         }
-        List<WorkloadSpec.Mount> mounts = spec.mounts().stream()
-                .sorted(Comparator.comparing(WorkloadSpec.Mount::volumeId))
-                .toList();
+        List<WorkloadSpec.Mount> mounts = mountsInDeviceOrder(spec);
         List<Path> files = host.volumes().attach(spec.instanceId(), mounts, driver.hostVolumes(), converting);
         return IntStream.range(0, files.size())
                 .mapToObj(i -> volume(files.get(i), mounts.get(i)))
+                .toList();
+    }
+
+    /** Returns the position of a volume among the VM's disks, where it follows the root and scratch disks. */
+    public static int diskIndex(WorkloadSpec spec, WorkloadSpec.Mount mount) {
+        return 2 + mountsInDeviceOrder(spec).indexOf(mount);
+    }
+
+    private static List<WorkloadSpec.Mount> mountsInDeviceOrder(WorkloadSpec spec) {
+        return spec.mounts().stream()
+                .sorted(Comparator.comparing(WorkloadSpec.Mount::volumeId))
                 .toList();
     }
 

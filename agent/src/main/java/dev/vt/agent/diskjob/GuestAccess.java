@@ -1,6 +1,7 @@
 package dev.vt.agent.diskjob;
 
 import dev.vt.runtime.HostVolumes;
+import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.channel.GuestChannel;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,18 @@ public interface GuestAccess {
     default Optional<HostVolumes> hostVolumes(String instanceId) {
         return Optional.empty();
     }
+
+    /** Returns a volume as a disk of an instance, if its workload is running. */
+    default Optional<AttachedDisk> attachedDisk(String instanceId, String volumeId) {
+        return Optional.empty();
+    }
+
+    /**
+     * A disk of a running instance.
+     *
+     * @param index its position in the VM's spec
+     */
+    record AttachedDisk(VmDriver driver, GuestChannel channel, int index, boolean readOnly) {}
 
     /** The handle of a paused VM. */
     interface Pause {

@@ -409,6 +409,24 @@ public final class Instances {
                 .toList();
     }
 
+    /** See {@link GuestAccess#attachedDisk}. */
+    public Optional<GuestAccess.AttachedDisk> attachedDisk(String instanceId, String volumeId) {
+        WorkloadSpec spec =
+                record(instanceId).map(known -> known.desired().workload()).orElse(null);
+        Optional<GuestChannel> channel = execChannel(instanceId);
+        if (spec == null || channel.isEmpty()) {
+            return Optional.empty();
+        }
+        return spec.mounts().stream()
+                .filter(mount -> mount.volumeId().equals(volumeId))
+                .findFirst()
+                .map(mount -> new GuestAccess.AttachedDisk(
+                        node.host().driver(instanceId, spec),
+                        channel.get(),
+                        VmProvisioner.diskIndex(spec, mount),
+                        mount.readOnly()));
+    }
+
     /** See {@link VmDriver#hostVolumes}. */
     public Optional<HostVolumes> hostVolumes(String instanceId) {
         return node.host().driver(instanceId, null).hostVolumes();

@@ -459,6 +459,11 @@ public final class Agent implements AutoCloseable {
         }
 
         @Override
+        public Optional<AttachedDisk> attachedDisk(String instanceId, String volumeId) {
+            return instances.attachedDisk(instanceId, volumeId);
+        }
+
+        @Override
         public Optional<HostVolumes> hostVolumes(String instanceId) {
             return instances.hostVolumes(instanceId);
         }

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,6 +42,7 @@ final class VolumeActor {
     private final AtomicReference<VolumeRecord> record;
     private final VolumeJobs jobs;
     private final VolumeConversion conversion;
+    private final VolumeGrowth growth;
     private boolean named = true;
     /**
      * When to retry a failed create, lookup or delete; {@link Instant#MAX} if none has failed. A new plan retries
@@ -57,6 +59,7 @@ final class VolumeActor {
         this.mailbox = new Mailbox<>(MAILBOX, node.timeline());
         this.record = new AtomicReference<>(initial);
         this.jobs = new VolumeJobs(node, limits, known, new JobListener());
+        this.growth = new VolumeGrowth(node);
         this.conversion = new VolumeConversion(
                 node, limits.conversions(), end -> mailbox.putUninterruptibly(new VolumeMessage.ConversionEnded(end)));
     }
@@ -100,7 +103,7 @@ final class VolumeActor {
         try {
             resume();
             while (!finished) {
-                while (advance()) {
+                while (advance() || grow()) {
                     // Each step may make another one possible.
                 }
                 if (finished) {
@@ -138,8 +141,7 @@ final class VolumeActor {
     }
 
     private Instant deadline() {
-        Instant jobsEnd = jobs.deadline();
-        return retryAt.isBefore(jobsEnd) ? retryAt : jobsEnd;
+        return Collections.min(List.of(retryAt, jobs.deadline(), growth.deadline()));
     }
 
     private boolean mayTry() {
@@ -200,6 +202,17 @@ final class VolumeActor {
         }
         // A snapshot would read the device while the conversion replaces it.
         return conversion.running().isEmpty() && jobs.begin(pool, this::record);
+    }
+
+    /** Waits for a running snapshot, whose copy has the size that the device had when it started. */
+    private boolean grow() throws InterruptedException {
+        VolumeRecord known = record();
+        Optional<Path> device = node.pool(known.planned().pool())
+                .filter(pool -> !jobs.isTakingSnapshot())
+                .flatMap(pool -> pool.device(known.id()));
+        Optional<VolumeRecord> next = growth.advance(known, device);
+        next.ifPresent(this::save);
+        return next.isPresent();
     }
 
     /** Verifies the UUID and size of a device that was copied to this node, before it can be attached. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The persisted state of one volume, {@code objects/volume/<id>.json}.
  *
  * @param planned the newest desired state
- * @param reason the reason code in status {@code error}, or that of a conversion; otherwise empty
+ * @param reason the reason code in status {@code error}, or that of a conversion or a deferred growth; otherwise empty
  * @param holder the instance that it is attached to, if any
  * @param acknowledged whether a server has stored this status
  * @param hostOrigin null if a VM could have written the device

@@ -123,6 +123,11 @@ class ConversionJobTest {
         }
 
         @Override
+        public void grow(String vmId, Path device, long bytes, Duration limit) {
+            throw new IllegalStateException("nothing is mounted");
+        }
+
+        @Override
         public boolean isMounted(String vmId, Path device) {
             return false;
         }

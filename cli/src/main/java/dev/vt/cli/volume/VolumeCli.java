@@ -113,8 +113,8 @@ public final class VolumeCli implements ResourceProvider {
                         "Create a volume and mount it",
                         "vt volumes create data --size 20Gi --env prod --process db --path /data");
         volumes.add("update", VolumeCommands.Update::new);
-        volumes.add("resize", VolumeCommands.Resize::new)
-                .example("Grow a volume", "vt volumes resize data --size 40Gi");
+        volumes.add("resize", VolumeResizeCommand::new)
+                .example("Grow a volume", "vt volumes resize data --size 40Gi --wait");
         volumes.add("delete", VolumeCommands.Delete::new);
         volumes.add("undelete", VolumeCommands.Undelete::new);
         volumes.add("attach", VolumeCommands.Attach::new)

@@ -59,7 +59,7 @@ public final class VolumeCommands {
         return 0;
     }
 
-    private static Receipt receipt(Session session, String sentence, Doc response, Receipt.Next... next) {
+    static Receipt receipt(Session session, String sentence, Doc response, Receipt.Next... next) {
         return new Receipt(sentence, session.target().label(), response, session.idempotencyKey(), List.of(next));
     }
 
@@ -164,29 +164,6 @@ public final class VolumeCommands {
             Doc volume = find(session, id);
             Doc response = session.change("PATCH", path(session, volume), body, "changing volume " + id);
             return done(session, "updated volume " + id, response, describe(volume.str("id")));
-        }
-    }
-
-    @Command(name = "resize", description = "Grow a volume; the new size applies when its process next starts")
-    @SuppressWarnings("NullAway.Init")
-    public static final class Resize extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "Volume name or ID")
-        private String id;
-
-        @Option(
-                names = "--size",
-                paramLabel = "SIZE",
-                required = true,
-                description = "New size, larger than the current one; for example 40Gi")
-        private String size;
-
-        @Override
-        protected int run(Session session) {
-            long wanted = bytes(size);
-            Doc volume = find(session, id);
-            Doc response = session.change(
-                    "POST", path(session, volume) + "/resize", Map.of("size_bytes", wanted), "resizing volume " + id);
-            return done(session, "resized volume " + id + " to " + size, response, describe(volume.str("id")));
         }
     }
 

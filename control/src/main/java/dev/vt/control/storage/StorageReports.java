@@ -26,7 +26,13 @@ record StorageReports(
             return disks.freed(nodeId, status.getVolumeId(), leads.getAsBoolean(), again);
         }
         return volumes.report(
-                nodeId, status.getVolumeId(), status.getStatus(), status.getReasonCode(), status.getDetail(), again);
+                nodeId,
+                status.getVolumeId(),
+                status.getStatus(),
+                status.getReasonCode(),
+                status.getDetail(),
+                status.getSizeBytes(),
+                again);
     }
 
     @Override

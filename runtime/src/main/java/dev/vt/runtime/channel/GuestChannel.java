@@ -97,6 +97,24 @@ public interface GuestChannel extends AutoCloseable {
     void thaw(String fsUuid);
 
     /**
+     * Asks init to grow a volume's mounted file system, after its device was extended. Idempotent.
+     *
+     * @throws ChannelException {@code LOST} if there is no reply; init may still complete the request
+     */
+    Growth growFileSystem(String fsUuid, long bytes, Duration timeout) throws InterruptedException;
+
+    /** The result of {@link #growFileSystem}. */
+    enum Growth {
+        DONE,
+        /** Init is growing a file system, or its workload is not running. */
+        BUSY,
+        /** This init grows file systems only when it mounts them. */
+        UNSUPPORTED,
+        /** The workload's log has the cause. */
+        FAILED
+    }
+
+    /**
      * Suspends the workload and every exec session for a snapshot with memory, so that a guest restored from it gets
      * its own identity and entropy before the workload resumes. The hold ends with {@link #release}, with a new
      * identity, or after {@code releaseAfter}.

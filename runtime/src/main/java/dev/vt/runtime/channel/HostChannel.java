@@ -221,6 +221,18 @@ final class HostChannel implements GuestChannel {
     }
 
     @Override
+    public Growth growFileSystem(String fsUuid, long bytes, Duration timeout) throws InterruptedException {
+        ObjectNode document =
+                Json.object().put("type", "fs_grow").put("volume", fsUuid).put("size_bytes", bytes);
+        JsonNode reply = link.messages().request(document, timeout);
+        return switch (reply.path("detail").asText()) {
+            case "busy" -> Growth.BUSY;
+            case "unknown_message" -> Growth.UNSUPPORTED;
+            default -> reply.path("ok").asBoolean() ? Growth.DONE : Growth.FAILED;
+        };
+    }
+
+    @Override
     public boolean hold(Duration releaseAfter, Duration timeout) throws InterruptedException {
         ObjectNode document = Json.object().put("type", "hold").put("timeout_ms", releaseAfter.toMillis());
         return link.messages().request(document, timeout).path("ok").asBoolean();

@@ -7,6 +7,7 @@ import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmFiles;
 import dev.vt.runtime.VmSpec;
+import dev.vt.runtime.host.DiskCopy;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the commands of {@code vt-container} that convert, freeze and thaw volumes. Thread-safe. */
+/** Runs the commands of {@code vt-container} that convert, grow, freeze and thaw volumes. Thread-safe. */
 final class ContainerVolumes implements HostVolumes {
     /** How long the kernel may take to write a volume's dirty pages, which the container's memory limit bounds. */
     static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(2);
@@ -109,15 +110,38 @@ final class ContainerVolumes implements HostVolumes {
     }
 
     @Override
+    public void grow(String vmId, Path device, long bytes, Duration limit) throws InterruptedException {
+        String loop = requireLoopDevice(vmId, device);
+        try {
+            DiskCopy.grow(device, bytes);
+        } catch (IOException e) {
+            throw new VmDriverException(Kind.TRANSIENT, "device", "the device could not be extended", e);
+        }
+        Process process = start("grow", loop, device.toString());
+        try {
+            if (!process.waitFor(limit) || process.exitValue() != 0) {
+                throw new VmDriverException(
+                        Kind.TRANSIENT, "device", "the volume was not grown: " + output(process), null);
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private String requireLoopDevice(String vmId, Path device) {
+        return specs.apply(vmId)
+                .flatMap(spec -> loopDevice(spec, device))
+                .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "api", "the volume is not mounted", null));
+    }
+
+    @Override
     public boolean isMounted(String vmId, Path device) {
         return specs.apply(vmId).flatMap(spec -> loopDevice(spec, device)).isPresent();
     }
 
     @Override
     public Frozen freeze(String vmId, Path device, Duration limit) throws InterruptedException {
-        String loop = specs.apply(vmId)
-                .flatMap(spec -> loopDevice(spec, device))
-                .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "api", "the volume is not mounted", null));
+        String loop = requireLoopDevice(vmId, device);
         Process process = start("freeze", loop, device.toString(), Long.toString(limit.toSeconds()));
         Frozen frozen = () -> thaw(process, loop, device);
         boolean done = false;

@@ -252,7 +252,7 @@ final class SimGuest {
                         .put("ok", true)
                         .put("detail", Long.toString(System.currentTimeMillis())));
             }
-            case "hold" ->
+            case "hold", "fs_grow" ->
                 sendMessage(Json.object()
                         .put("type", "ack")
                         .put("id", document.path("id").asLong())

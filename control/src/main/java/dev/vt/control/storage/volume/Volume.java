@@ -27,6 +27,9 @@ public record Volume(
         @Nullable String detail,
         Instant statusSince,
         @Nullable Attachment attachment) {
+    /** The reason code of a volume that was resized while in use, until its node reports the outcome. */
+    public static final String GROWTH_PENDING = "volume_growth_pending";
+
     static Volume of(ResultSet row, @Nullable Attachment attachment) throws SQLException {
         return new Volume(
                 AggregateRow.of(row),

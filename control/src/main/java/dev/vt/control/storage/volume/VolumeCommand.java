@@ -28,9 +28,18 @@ sealed interface VolumeCommand {
     /** The home node was deleted, so the data is lost. */
     record Lose() implements VolumeCommand {}
 
-    /** A status report from the home node. */
+    /**
+     * A status report from the home node.
+     *
+     * @param sizeBytes the size that the volume has on the node; 0 if it is unknown
+     */
     record Report(
             VolumeStatus status,
             @Nullable String reasonCode,
-            @Nullable String detail) implements VolumeCommand {}
+            @Nullable String detail,
+            long sizeBytes) implements VolumeCommand {
+        Report(VolumeStatus status, @Nullable String reasonCode, @Nullable String detail) {
+            this(status, reasonCode, detail, 0);
+        }
+    }
 }

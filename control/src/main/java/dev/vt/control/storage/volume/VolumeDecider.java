@@ -38,6 +38,9 @@ final class VolumeDecider {
     /** The reason code that a node reports for a volume whose device is missing. */
     static final String NOT_ON_NODE = "not_on_node";
 
+    private static final String PENDING_DETAIL =
+            "waiting for the node to grow the file system, at the latest when the process next starts";
+
     private VolumeDecider() {}
 
     static Decision<VolumeEvent> decide(VolumeState state, VolumeCommand command, Facts facts) {
@@ -49,7 +52,7 @@ final class VolumeDecider {
             case VolumeCommand.Update(String name, boolean backup) ->
                 state instanceof Live live ? update(live.volume(), name, backup) : Decision.refuse(absent(state));
             case VolumeCommand.Resize(long size) ->
-                state instanceof Live live ? resize(live.volume(), size) : Decision.refuse(absent(state));
+                state instanceof Live live ? resize(live, size) : Decision.refuse(absent(state));
             case VolumeCommand.Adopt(String nodeId, String pool) ->
                 state instanceof Live live ? adopt(live, nodeId, pool) : Decision.refuse(absent(state));
             case VolumeCommand.Delete(boolean immediately) -> delete(state, immediately, facts);
@@ -118,14 +121,14 @@ final class VolumeDecider {
                 : Refusals.deletedProblem();
     }
 
-    private static Decision<VolumeEvent> sized(long bytes, VolumeEvent event) {
+    private static Decision<VolumeEvent> sized(long bytes, VolumeEvent... events) {
         return bytes < VolumeDefinition.MIN_BYTES
                         || bytes > VolumeDefinition.MAX_BYTES
                         || bytes % VolumeDefinition.STEP_BYTES != 0
                 ? Decision.refuse(
                         ErrorCode.INVALID_ARGUMENT,
                         "the size of a volume must be a whole number of MiB from 1 GiB to 64 TiB")
-                : Decision.accept(event);
+                : Decision.accept(List.of(events));
     }
 
     private static Decision<VolumeEvent> update(VolumeDefinition old, String name, boolean backup) {
@@ -135,13 +138,33 @@ final class VolumeDecider {
                         old.name().equals(name) ? null : name, old.backupEnabled() == backup ? null : backup));
     }
 
-    private static Decision<VolumeEvent> resize(VolumeDefinition old, long size) {
+    private static Decision<VolumeEvent> resize(Live live, long size) {
+        VolumeDefinition old = live.volume();
         if (size == old.sizeBytes()) {
             return Decision.unchanged();
         }
-        return size < old.sizeBytes()
-                ? Decision.refuse(shrinking(old.name(), old.sizeBytes()))
-                : sized(size, new VolumeEvent.Resized(size));
+        if (size < old.sizeBytes()) {
+            return Decision.refuse(shrinking(old.name(), old.sizeBytes()));
+        }
+        VolumeEvent resized = new VolumeEvent.Resized(size);
+        return hasInstance(live.status())
+                ? sized(
+                        size,
+                        resized,
+                        new VolumeEvent.StatusChanged(live.status(), Volume.GROWTH_PENDING, PENDING_DETAIL))
+                : sized(size, resized);
+    }
+
+    private static boolean hasInstance(VolumeStatus status) {
+        return status == VolumeStatus.ATTACHING || status == VolumeStatus.IN_USE;
+    }
+
+    /** A report from before a resize, or from an agent that cannot grow volumes in use, leaves the growth pending. */
+    private static Report withGrowth(VolumeDefinition volume, Report report) {
+        boolean smaller = report.sizeBytes() > 0 && report.sizeBytes() < volume.sizeBytes();
+        return smaller && hasInstance(report.status()) && report.reasonCode() == null
+                ? new Report(report.status(), Volume.GROWTH_PENDING, PENDING_DETAIL, report.sizeBytes())
+                : report;
     }
 
     /** Also used for a manifest that specifies a smaller size. */
@@ -204,7 +227,8 @@ final class VolumeDecider {
     private static Decision<VolumeEvent> report(VolumeState state, Report report) {
         return switch (state) {
             case VolumeState.Absent absent -> Decision.refuse(absent(state));
-            case Live(var volume, VolumeStatus status, String reason) -> reported(status, reason, report);
+            case Live(var volume, VolumeStatus status, String reason) ->
+                reported(status, reason, withGrowth(volume, report));
             case Held(var volume, VolumeStatus status, String reason) -> reported(status, reason, report);
             case Deleting deleting ->
                 report.status() == VolumeStatus.DELETED

@@ -268,8 +268,7 @@ final class VolumeHandlers {
                                 "volume",
                                 volume.id(),
                                 volume.name(),
-                                Sizes.text(volume.definition().sizeBytes()) + " -> " + Sizes.text(size)
-                                        + ", at the next start"));
+                                Sizes.text(volume.definition().sizeBytes()) + " -> " + Sizes.text(size)));
                     }
                     writer.finish();
                 },

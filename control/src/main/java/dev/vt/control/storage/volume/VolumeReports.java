@@ -38,6 +38,7 @@ public final class VolumeReports {
             String statusWord,
             @Nullable String reason,
             @Nullable String detail,
+            long sizeBytes,
             boolean again) {
         Optional<VolumeStatus> status = VolumeStatus.of(statusWord);
         if (status.isEmpty()) {
@@ -46,7 +47,7 @@ public final class VolumeReports {
             return Taken.YES;
         }
         VolumeCommand.Report report = new VolumeCommand.Report(
-                status.get(), blank(reason) ? null : reason, blank(detail) ? null : cut(detail));
+                status.get(), blank(reason) ? null : reason, blank(detail) ? null : cut(detail), sizeBytes);
         if (!leads.getAsBoolean() && !again) {
             return isKnown(nodeId, volumeId, report) ? Taken.YES : Taken.LATER;
         }
@@ -70,6 +71,8 @@ public final class VolumeReports {
     private boolean isKnown(String nodeId, String volumeId, VolumeCommand.Report report) {
         return volumes.find(volumeId)
                 .filter(volume -> volume.definition().homeNodeId().equals(nodeId)
+                        // A larger size means that this server has yet to apply a resize.
+                        && report.sizeBytes() <= volume.definition().sizeBytes()
                         && VolumeDecider.decide(volume.state(), report, VolumeDecider.Facts.NONE)
                                 .equals(Decision.unchanged()))
                 .isPresent();

@@ -58,6 +58,26 @@ class VolumeDeciderTest {
     }
 
     @Test
+    void growthInUseIsPendingUntilTheNodeReportsTheNewSizeOrAReason() {
+        VolumeState used = new VolumeState.Live(DATA, VolumeStatus.IN_USE, null);
+        assertThat(events(used, new VolumeCommand.Resize(30 * VolumeSamples.GIB))
+                        .getLast())
+                .hasFieldOrPropertyWithValue("reasonCode", Volume.GROWTH_PENDING);
+
+        VolumeState pending = new VolumeState.Live(DATA, VolumeStatus.IN_USE, Volume.GROWTH_PENDING);
+        long old = DATA.sizeBytes() / 2;
+        assertThat(events(pending, new VolumeCommand.Report(VolumeStatus.IN_USE, null, null, old)))
+                .isEmpty();
+        assertThat(events(pending, new VolumeCommand.Report(VolumeStatus.IN_USE, null, null, DATA.sizeBytes())))
+                .containsExactly(status(VolumeStatus.IN_USE));
+        assertThat(events(
+                        pending, new VolumeCommand.Report(VolumeStatus.IN_USE, "volume_restart_required", "why", old)))
+                .containsExactly(new VolumeEvent.StatusChanged(VolumeStatus.IN_USE, "volume_restart_required", "why"));
+        assertThat(events(pending, new VolumeCommand.Report(VolumeStatus.AVAILABLE, null, null, old)))
+                .containsExactly(status(VolumeStatus.AVAILABLE));
+    }
+
+    @Test
     void anAttachedVolumeIsNotDeleted() {
         assertThat(code(VolumeDecider.decide(LIVE, new VolumeCommand.Delete(true), new VolumeDecider.Facts("att_1"))))
                 .isEqualTo(ErrorCode.VOLUME_IN_USE);
