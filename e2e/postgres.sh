@@ -15,24 +15,10 @@ nodes=(2 3)
 edges=()
 client_host=4
 nodes_begin postgres
+source e2e/postgres/common.sh
 
-export VT_ORG=dev VT_PROJECT=stock VT_ENV=prod
-waiting=(--wait --wait-timeout 6m)
-small=(--memory 256Mi --disk 1Gi)
+all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console node_loss growth delete; }
 
-all_steps() { printf '%s\n' up create store attach laptop upgrade restore before_deploy import full_disk drill console node_loss delete; }
-
-# show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see.
-show() {
-  say "   \$ vt ${*:2}"
-  expect_exit "$1" operator "${@:2}"
-  cat "$work/err" "$work/out" | tee "$work/all" | sed 's/^/     /' >&2
-}
-sql() { operator postgres connect "$1" -- -qAt -v ON_ERROR_STOP=1 -c "$2" </dev/null; }
-# has DATABASE CONDITION: tests its JSON with jq.
-has() { operator postgres describe "$1" --json | jq -e ".item | $2" >/dev/null; }
-problem() { grep -q "$1" <<<"$(operator doctor --problems --json)"; }
-remove() { operator postgres delete "$1" --yes "${waiting[@]}" >/dev/null 2>&1; }
 visit() { operator exec --app web --process web -- python3 -c \
   'import urllib.request; print(urllib.request.urlopen("http://localhost:8080/visit", timeout=20).read().decode())' </dev/null; }
 deploy_web() {
@@ -41,18 +27,13 @@ deploy_web() {
 }
 
 step_up() {
-  samples/images/build.sh postgres17 postgres18 stock_web >"$home/images.log" 2>&1 || fail "the images could not be built"
+  build_images postgres17 postgres18 stock_web
   hosts_up
   start_server
   expect_within 300 serves
   local name nodes=(2) agent_flags=(--driver container --allow-weak-isolation)
   join_all
-  for name in postgres17 postgres18 stock_web; do
-    skopeo copy --quiet "oci:guest/build/samples/images:$name" "oci:$home/$name:1"
-    operator image push "$home/$name" "$registry/dev/$name:1" >>"$home/images.log" 2>&1
-  done
-  operator config set "postgres.image=$registry/dev/postgres17:1" --yes >/dev/null
-  operator projects create stock >/dev/null
+  push_images postgres17 postgres18 stock_web
   for name in web blog; do
     operator apps create $name >/dev/null
     operator envs create prod --app $name >/dev/null
@@ -141,6 +122,33 @@ step_restore() {
   remove staging
 }
 
+step_major_upgrade() {
+  show 0 postgres fork main --as old "${waiting[@]}"
+  show 0 postgres attach old --app web --replace "${waiting[@]}"
+  operator postgres connect old --superuser -- -qc 'CREATE EXTENSION pg_buffercache; CREATE ROLE reader; GRANT SELECT ON visits TO reader' </dev/null
+  # This table can be dumped, but not restored.
+  sql old "DROP TABLE IF EXISTS ledger; CREATE TABLE ledger (n int); CREATE TABLE fussy (n int CHECK (version() ~ 'SQL 17')); INSERT INTO fussy VALUES (1)"
+  local upgrade=(postgres upgrade old --image "$registry/dev/postgres18:1" --as new --yes "${waiting[@]}") writer
+  operator "${upgrade[@]}" >"$work/out" 2>&1 && fail "the upgrade lost a row"
+  expect_text "$work/out" 'violates check constraint'
+  expect_within 60 has old '.status == "ready" and .attachments[0].ready'
+  sql old 'DROP TABLE fussy'
+  remove new
+  write_ledger old 2000 >"$home/ledger" 2>"$home/ledger.log" &
+  writer=$!
+  expect_within 60 test -s "$home/ledger"
+  show 0 "${upgrade[@]}"
+  ! wait $writer || fail "the writer was not disconnected"
+  expect_within 60 has old '.status == "ready" and .attachments == []'
+  expect_equal "$(sql new "SELECT count(*), current_setting('server_version_num')::int / 10000, has_table_privilege('reader', 'visits', 'SELECT') FROM ledger")" \
+    "$(sql old 'SELECT count(*) FROM ledger')|18|t" "the rows, the version and the grant"
+  expect_within 120 prints '"visits"' visit
+  expect_equal "$(sql new 'SELECT count(*) > 1 FROM visits') $(sql old 'SELECT count(*) FROM visits')" 't 1' "the visits"
+  show 0 postgres attach main --app web --replace "${waiting[@]}"
+  remove old
+  remove new
+}
+
 step_before_deploy() {
   local deploy
   deploy=$(deploy_web -e "s/^release_command.*/release_command = [\"python3\", \"-c\", \"import app; app.query('DELETE FROM visits; SELECT 1')\"]/")
@@ -155,7 +163,6 @@ step_before_deploy() {
   remove rescued
 }
 
-# A major upgrade, as the manual describes it.
 step_import() {
   operator postgres connect main --superuser -- -qc 'CREATE EXTENSION pg_buffercache' -c "CREATE ROLE mover LOGIN PASSWORD 'p@ss word' IN ROLE app" </dev/null
   sql main 'CREATE EXTENSION citext; CREATE TABLE old AS SELECT n, n::text::citext AS note FROM generate_series(1, 5000) n'
@@ -229,6 +236,15 @@ step_node_loss() {
   say "   $restored of ${acknowledged%|*} commits were restored; $lost s were lost"
   [ $lost -le 45 ] || fail "more than 45 s were lost"
   expect_within 240 has recovered .backup.restorable_since
+}
+
+# The disk of the VM grows without a restart.
+step_growth() {
+  local started
+  started=$(sql recovered 'SELECT pg_postmaster_start_time()')
+  show 0 postgres resize recovered --disk 3Gi "${waiting[@]}"
+  has recovered '.free_bytes > 2e9' || fail "the disk has not grown"
+  expect_equal "$(sql recovered 'SELECT pg_postmaster_start_time()')" "$started" "the start of the server"
 }
 
 step_delete() {

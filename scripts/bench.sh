@@ -26,9 +26,10 @@ case "${1:-append}" in
     build_all
     exec ./vt bench boot --kernel-bundle "$(readlink -f $bundle_link)" "${@:2}"
     ;;
-  footprint | sites)
+  footprint | sites | postgres)
     [ "$(id -u)" = 0 ] || die "this bench creates network namespaces: run it as root (sudo ./dev bench $1)"
     [ "$1" != sites ] || need_packages sitehost rival
+    [ "$1" != postgres ] || need_packages images
     build_all
     exec "bench/$1.sh" "${@:2}"
     ;;
@@ -39,5 +40,5 @@ case "${1:-append}" in
   scheduler) run SchedulerBench "${@:2}" ;;
   edge) exec scripts/bench-edge.sh "${@:2}" ;;
   http) exec scripts/bench-http.sh "${@:2}" ;;
-  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, footprint, sites, raft, scheduler, edge or http, not '$1'" ;;
+  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, footprint, sites, postgres, raft, scheduler, edge or http, not '$1'" ;;
 esac

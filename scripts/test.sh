@@ -160,11 +160,30 @@ stage_stacks_apply() {
   e2e/stacks.sh up launch export empty_cluster apply drift settings prune
 }
 
-stage_postgres() {
+prepare_postgres() {
   need_packages images browser
   command -v micromamba >/dev/null || die "this stage needs micromamba, which installs PostgreSQL 17 and 18"
   build_all
-  e2e/postgres.sh
+}
+
+stage_postgres() {
+  prepare_postgres
+  e2e/postgres.sh up create store attach laptop restore before_deploy console node_loss growth delete
+}
+
+stage_postgres_upgrades() {
+  prepare_postgres
+  e2e/postgres.sh up create store attach upgrade major_upgrade import full_disk drill
+}
+
+stage_postgres_standby() {
+  prepare_postgres
+  e2e/postgres-standby.sh up create writer switchover resize console no_alerts restore forced remove
+}
+
+stage_postgres_failover() {
+  prepare_postgres
+  e2e/postgres-standby.sh up create writer faults no_servers
 }
 
 stage_sites_tools() {

@@ -32,6 +32,7 @@ paths:
                 image: { type: string, minLength: 1, maxLength: 512, description: The default is postgres.image in the cluster configuration. }
                 memory_bytes: { type: integer, minimum: 268435456, maximum: 70368744177664, description: The default is 1 GiB. }
                 disk_bytes: { type: integer, minimum: 1073741824, maximum: 70368744177664, description: The default is 10 GiB. }
+                standby: { type: boolean, description: Whether to run a synchronous standby on another node. }
               required: [project_id, name]
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
@@ -54,7 +55,7 @@ paths:
   /v1/orgs/{org_id}/databases/{database_id}/resize:
     post:
       operationId: databases.resize
-      summary: Restart a database with another amount of memory or a larger disk
+      summary: "Change the memory of a database, or grow its disk"
       requestBody:
         required: true
         content:
@@ -66,11 +67,10 @@ paths:
                 disk_bytes: { type: integer, minimum: 1073741824, maximum: 70368744177664, description: It can only grow. }
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
-        "202": { $ref: "#/components/responses/DatabaseMutation" }
   /v1/orgs/{org_id}/databases/{database_id}/upgrade:
     post:
       operationId: databases.upgrade
-      summary: Restart a database with another image of the same major version
+      summary: "Change the image of a database, or copy it to a newer major version"
       requestBody:
         required: true
         content:
@@ -79,9 +79,35 @@ paths:
               type: object
               properties:
                 image: { type: string, minLength: 1, maxLength: 512, description: "The default is the current reference, whose tag may have moved." }
+                name: { type: string, pattern: "^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$", description: "For a newer major version: the new database, which receives the data and the attachments." }
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
-        "202": { $ref: "#/components/responses/DatabaseMutation" }
+        "201": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/standby:
+    put:
+      operationId: databases.add_standby
+      summary: Add a synchronous standby with automatic failover
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+    delete:
+      operationId: databases.remove_standby
+      summary: Remove the standby of a database
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/switchover:
+    post:
+      operationId: databases.switchover
+      summary: Make the standby of a database its primary
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                force: { type: boolean, description: "Also promotes a standby that is behind, if the primary's node is fenced. Its missing commits are lost." }
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
   /v1/orgs/{org_id}/databases/{database_id}/password:
     post:
       operationId: databases.password
@@ -168,6 +194,15 @@ components:
               receipt: { $ref: "#/components/schemas/Receipt" }
             required: [resource, receipt]
   schemas:
+    DatabaseStandby:
+      type: object
+      properties:
+        status: { enum: [pending, catching_up, in_sync, taking_over, removing], description: Only a standby that is in sync takes over automatically. }
+        detail: { type: string, description: The fault that keeps it from being in sync. }
+        node: { type: string }
+        lag_bytes: { type: integer, description: The WAL that it has not stored yet. Absent unless it is connected. }
+        in_sync_until: { $ref: "#/components/schemas/Time", description: A forced switchover can lose the commits since this time. }
+      required: [status]
     DatabaseAttachment:
       type: object
       properties:
@@ -175,12 +210,22 @@ components:
         variable: { type: string, description: The secret that holds the URL. }
         ready: { type: boolean, description: Whether its role is known to exist. }
       required: [env_id, variable, ready]
+    DatabaseBackupGap:
+      type: object
+      properties:
+        since: { $ref: "#/components/schemas/Time" }
+        until: { $ref: "#/components/schemas/Time" }
+      required: [since, until]
     DatabaseBackup:
       type: object
       properties:
         store: { type: string, description: Absent until the cluster has a backup store. }
         restorable_since: { $ref: "#/components/schemas/Time", description: The earliest time to which it can be restored. }
         restorable_until: { $ref: "#/components/schemas/Time", description: The latest such time. Later commits are lost if its node is. }
+        gaps:
+          type: array
+          items: { $ref: "#/components/schemas/DatabaseBackupGap" }
+          description: "The periods in between that cannot be restored, because the primary changed."
         pending_wal_bytes: { type: integer, description: The finished WAL that is not in the store yet. }
         error: { type: string }
     DatabaseOrigin:
@@ -188,6 +233,7 @@ components:
       properties:
         database_id: { $ref: "#/components/schemas/Id" }
         time: { $ref: "#/components/schemas/Time" }
+        upgrade: { type: boolean, description: Whether it is a dump of the source in a newer major version. }
         drill: { type: boolean, description: "Whether the copy is a restore drill, which is deleted automatically." }
       required: [database_id, time, drill]
     DatabaseRun:
@@ -221,6 +267,8 @@ components:
         free_bytes: { type: integer, description: The free space on its disk. Absent unless it is running. }
         server_app: { type: string, description: "The app that runs it, which has its logs and metrics." }
         instance_id: { $ref: "#/components/schemas/Id", description: The instance for exec sessions and port forwards. Absent unless one is ready. }
+        node: { type: string, description: The node of the primary. }
+        standby: { $ref: "#/components/schemas/DatabaseStandby" }
         attachments:
           type: array
           items: { $ref: "#/components/schemas/DatabaseAttachment" }

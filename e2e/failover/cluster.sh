@@ -28,6 +28,22 @@ join_servers() {
   done
 }
 
+# The hosts, all servers and machines, a backup store, and the token for api().
+raft_cluster_up() {
+  hosts_up
+  start_raft_server 1
+  expect_within 300 serves
+  cp "$home/server/ca.pem" "$home/server/master.key" "$home"
+  operator auth login --bootstrap-code-file "$home/server/bootstrap-code" --email owner@example.com --org dev >/dev/null
+  operator auth tokens create watcher --format ids >"$home/api-token"
+  echo "Authorization: Bearer $(cat "$home/api-token")" >"$home/api-header"
+  mkdir "$home/store"
+  operator config set "backup.stores=[\"main=dir:$home/store\"]" >/dev/null
+  join_machines
+  join_servers
+  expect_within 300 all_vote
+}
+
 all_vote() { [ "$(api /v1/servers | jq '[.items[] | select(.member == "voter" and .state == "online")] | length')" = ${#servers[@]} ]; }
 
 # api PATH: a GET from the first server that answers. It costs far less CPU than the CLI.
@@ -75,6 +91,6 @@ power_on() {
   else
     find "$run/$1" -mindepth 1 -delete
     start_agent "$1"
-    start_edge "$1"
+    [[ " ${edges[*]} " != *" $1 "* ]] || start_edge "$1"
   fi
 }

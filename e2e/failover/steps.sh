@@ -26,19 +26,8 @@ ready_on() { api "$(jq -r .instances_path "$home/watch.json")" | jq -r '.items[]
 spread_over() { [ "$(ready_on | sort -u | wc -l) $(ready_on | wc -l)" = "$1 ${#nodes[@]}" ]; }
 
 step_up() {
-  hosts_up
-  start_raft_server 1
   samples/hello/build.sh 1 >&2
-  expect_within 300 serves
-  cp "$home/server/ca.pem" "$home/server/master.key" "$home"
-  operator auth login --bootstrap-code-file "$home/server/bootstrap-code" --email owner@example.com --org dev >/dev/null
-  operator auth tokens create watcher --format ids >"$home/api-token"
-  echo "Authorization: Bearer $(cat "$home/api-token")" >"$home/api-header"
-  mkdir "$home/store"
-  operator config set "backup.stores=[\"main=dir:$home/store\"]" >/dev/null
-  join_machines
-  join_servers
-  expect_within 300 all_vote
+  raft_cluster_up
 }
 
 # One instance per node, and the HA VMs of $ha_vms, which must not share a node.

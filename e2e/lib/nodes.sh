@@ -46,7 +46,12 @@ stop_vms() {
 }
 
 # vm_pids NUMBER: the processes of a node's VMs, by their control groups: they are not in its network (ADR 168).
-vm_pids() { cat /sys/fs/cgroup/{,pids/}"vt-vms-vtw$tag$1"/*/cgroup.procs 2>/dev/null || true; }
+# The containers of all nodes share one parent cgroup.
+vm_pids() {
+  local files=(/sys/fs/cgroup/{,pids/}"vt-vms-vtw$tag$1"/*/cgroup.procs) instance
+  for instance in "$run/$1"/{,*/}inst_*; do files+=(/sys/fs/cgroup/{,pids/}"vt-vms/${instance##*/}/cgroup.procs"); done
+  cat "${files[@]}" 2>/dev/null || true
+}
 
 # run_steps NAME [STEP...]: all steps in order, or the named ones.
 run_steps() {

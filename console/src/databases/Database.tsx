@@ -3,6 +3,7 @@ import { envHref, orgHref, useEnvironments, useGet, useOrg } from '../api';
 import { Command, formatBytes, KeyValues, Loaded, Meter, Notice, Page, Section, Status, Table, Time } from '../ui';
 import { Attach, Delete, Detach, Drill, Import, Resize, Restore, Upgrade } from './actions';
 import { DatabaseStatus, POLL_MS, RunStatus, type DatabaseProps } from './parts';
+import { Standby } from './Standby';
 
 export default function Database() {
   const { org_id } = useOrg();
@@ -41,7 +42,8 @@ function DatabasePage({ database }: DatabaseProps) {
             Version: database.version,
             Image: <span class="mono">{database.image}</span>,
             Host: <span class="mono">{database.host}</span>,
-            Memory: formatBytes(database.memory_bytes),
+            Node: database.node,
+Memory: formatBytes(database.memory_bytes),
             Disk:
               free_bytes === undefined ? (
                 formatBytes(disk_bytes)
@@ -61,7 +63,8 @@ function DatabasePage({ database }: DatabaseProps) {
           }}
         />
       </Section>
-      <Backups database={database} usable={usable} />
+      {usable && <Standby database={database} />}
+<Backups database={database} usable={usable} />
       {usable && (
         <Section title="Attached environments" actions={<Attach database={database} environments={environments} />}>
           <Table
@@ -103,7 +106,8 @@ function Backups({ database, usable }: DatabaseProps & { usable: boolean }) {
           Store: backup.store ?? 'None; the database is not backed up',
           'Restorable since': backup.restorable_since && <Time absolute value={backup.restorable_since} />,
           'Restorable until': backup.restorable_until && <Time absolute value={backup.restorable_until} />,
-          'WAL not stored yet': backup.pending_wal_bytes ? formatBytes(backup.pending_wal_bytes) : undefined,
+          'Except between': backup.gaps?.map(({ since, until }) => (<div key={since}><Time absolute value={since} /> and <Time absolute value={until} /></div>)),
+'WAL not stored yet': backup.pending_wal_bytes ? formatBytes(backup.pending_wal_bytes) : undefined,
           'Last drill': last_drill && <RunStatus run={last_drill} />,
         }}
       />

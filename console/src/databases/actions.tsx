@@ -5,12 +5,12 @@ import type { DatabaseProps } from './parts';
 
 const MIB = 2 ** 20;
 const GIB = 2 ** 30;
-const DATABASE = '/v1/orgs/{org_id}/databases/{database_id}';
+export const DATABASE = '/v1/orgs/{org_id}/databases/{database_id}';
 const NAME = { label: 'Name', required: true, codes: ['name_taken'] } as const;
 const MEMORY = { label: 'Memory in MiB', type: 'number', required: true, min: 256, path: '/memory_bytes' } as const;
 const DISK = { label: 'Disk in GiB', type: 'number', required: true, min: 1, path: '/disk_bytes' } as const;
 
-function useTarget({ id, name }: Schema<'Database'>) {
+export function useTarget({ id, name }: Schema<'Database'>) {
   const org = useOrg();
   return { path: { org_id: org.org_id, database_id: id }, words: [name, '--org', org.name] };
 }
@@ -51,19 +51,20 @@ export function Create() {
           hint: "PostgreSQL 15 or newer. Empty for the cluster's default.",
           codes: ['image_not_found'],
         },
+standby: { label: 'Run a standby on another node, with automatic failover', type: 'checkbox' },
       }}
-      command={({ name, project_id, memory, disk, image }) => [
+      command={({ name, project_id, memory, disk, image, standby }) => [
         ['vt', 'postgres', 'create', name || 'NAME', '--memory', `${memory}Mi`, '--disk', `${disk}Gi`],
         [
-          image !== '' && ['--image', image],
+          image !== '' && ['--image', image], standby && '--standby',
           '--org',
           org,
           '--project',
           projects.find(({ id }) => id === project_id)?.name ?? 'PROJECT',
         ],
       ]}
-      run={({ name, project_id, memory, disk, image }, key) => {
-        const body = { name, project_id, ...sizes(memory, disk), ...(image && { image }) };
+      run={({ name, project_id, memory, disk, image, standby }, key) => {
+        const body = { name, project_id, standby, ...sizes(memory, disk), ...(image && { image }) };
         return send('post', '/v1/orgs/{org_id}/databases', { org_id }, { body, key });
       }}
       onDone={useOpen()}
@@ -78,7 +79,7 @@ export function Resize({ database }: DatabaseProps) {
     <Action
       label="Resize"
       needs="developer"
-      description="The database restarts, which closes its connections. The disk cannot shrink."
+      description="A change of memory closes all connections. The disk grows while in use if its node supports that, and cannot shrink."
       fields={{
         memory: { ...MEMORY, initial: String(database.memory_bytes / MIB) },
         disk: { ...DISK, min, initial: String(min) },
@@ -104,7 +105,7 @@ export function Upgrade({ database }: DatabaseProps) {
     <Action
       label="Upgrade"
       needs="developer"
-      description="Restarts the database with the image that this reference points to now. The major version must stay the same."
+      description="Installs the image that this reference points to now, which closes all connections."
       fields={{
         image: {
           label: 'Image',
@@ -113,9 +114,11 @@ export function Upgrade({ database }: DatabaseProps) {
           initial: database.image,
           codes: ['image_not_found', 'image_unsupported'],
         },
+name: { label: 'New database', hint: 'Only for a newer major version. Clients are refused until the data is copied to it, and are then attached to it.', codes: ['name_taken'] },
       }}
-      command={({ image }) => ['vt', 'postgres', 'upgrade', words, '--image', image]}
-      run={(body, key) => send('post', `${DATABASE}/upgrade`, path, { body, key })}
+      command={({ image, name }) => ['vt', 'postgres', 'upgrade', words, '--image', image, name !== '' && ['--as', name]]}
+run={({ image, name }, key) => send('post', `${DATABASE}/upgrade`, path, { body: { image, ...(name && { name }) }, key })}
+onDone={useOpen()}
     />
   );
 }

@@ -14,7 +14,7 @@ final class PostgresGoldens extends GoldenCases {
     private static final String ALL = O + "/databases";
     private static final String ITEM = ALL + "/" + ID;
     private static final String READY = database("ready", """
-            "version":"17.6","free_bytes":8589934592,
+            "version":"17.6","node":"node-1","standby":{"status":"in_sync","node":"node-2","lag_bytes":0},"free_bytes":8589934592,
             "last_drill":{"id":"x","status":"failed","detail":"no node has enough memory","updated_at":"2030-01-02T03:00:00Z"},
             "restored_from":{"database_id":"%s","time":"2030-01-01T00:00:00Z","drill":false},""".formatted(ID));
 
@@ -40,7 +40,7 @@ final class PostgresGoldens extends GoldenCases {
         both("postgres-describe", "postgres describe main", one);
         both(
                 "postgres-create",
-                "postgres create main --memory 2Gi --disk 20Gi --image postgres:18 --wait",
+                "postgres create main --memory 2Gi --disk 20Gi --image postgres:18 --standby --wait",
                 answering("POST " + ALL, "create", READY));
         text("postgres-create-small", "postgres create main --memory 64Mi");
         text(
@@ -51,7 +51,11 @@ final class PostgresGoldens extends GoldenCases {
                 "postgres-upgrade",
                 "postgres upgrade main --image postgres:17.7",
                 answering("POST " + ITEM + "/upgrade", "upgrade", READY));
-        text(
+        text("postgres-upgrade-major", "postgres upgrade main --image postgres:18 --as main-18 --yes", answering("POST " + ITEM + "/upgrade", "upgrade", READY));
+text("postgres-standby-add", "postgres standby add main --wait", answering("PUT " + ITEM + "/standby", "add_standby", READY));
+text("postgres-standby-remove", "postgres standby remove main --yes", answering("DELETE " + ITEM + "/standby", "remove_standby", READY));
+text("postgres-switchover-aborted", "postgres switchover main --wait", one.andThen(api -> api.on("POST " + ITEM + "/switchover", mutation("databases.switchover", "applied", READY.replace("in_sync", "taking_over"), NONE))));
+text(
                 "postgres-delete",
                 "postgres delete main --yes --wait",
                 answering("DELETE " + ITEM, "delete", database("deleted", "")));

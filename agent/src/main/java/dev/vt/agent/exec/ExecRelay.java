@@ -58,12 +58,13 @@ public final class ExecRelay {
             call.exit(ExecFrames.exit("killed"));
             return;
         }
-        log.info("exec started exec={} instance={} ports={}", id, request.getInstanceId(), request.getPortsList());
+        // The server audits the sessions of users, and polls each managed database this way.
+        log.debug("exec started exec={} instance={} ports={}", id, request.getInstanceId(), request.getPortsList());
         try {
             session.run();
         } finally {
             sessions.remove(id);
-            log.info("exec ended exec={}", id);
+            log.debug("exec ended exec={}", id);
         }
     }
 

@@ -23,6 +23,8 @@ record Database(
         @Nullable Long freeBytes,
         String serverApp,
         String instanceId,
+        String node,
+        @Nullable Standby standby,
         List<Attachment> attachments,
         Backup backup,
         @Nullable Origin restoredFrom,
@@ -34,8 +36,18 @@ record Database(
             String store,
             @Nullable Instant restorableSince,
             String restorableUntil,
+            List<Gap> gaps,
             long pendingWalBytes,
             String error) {}
+
+    record Gap(String since, Instant until) {}
+
+    record Standby(
+            String status,
+            String detail,
+            String node,
+            @Nullable Long lagBytes,
+            String inSyncUntil) {}
 
     record Origin(String databaseId, String time) {}
 

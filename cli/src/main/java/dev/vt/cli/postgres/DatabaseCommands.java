@@ -61,6 +61,11 @@ final class DatabaseCommands {
                 description = "Image with PostgreSQL 15 or newer (default: the cluster's postgres.image)")
         private @Nullable String image;
 
+        @Option(
+                names = "--standby",
+                description = "Also run a synchronous standby on another node, with automatic failover")
+        private boolean standby;
+
         @Mixin
         private WaitOptions wait;
 
@@ -69,6 +74,9 @@ final class DatabaseCommands {
             Map<String, Object> body = sizes(memory, disk);
             body.put("name", name);
             body.put("project_id", session.target().project().as(Project.class).id());
+            if (standby) {
+                body.put("standby", true);
+            }
             if (image != null) {
                 body.put("image", image);
             }
@@ -78,7 +86,7 @@ final class DatabaseCommands {
                     body,
                     "creating database " + name);
             Database database = Database.of(response);
-            return DatabaseWait.forStatus(database, "ready")
+            return DatabaseWait.forSettled(database)
                     .finish(
                             session,
                             wait,
@@ -91,7 +99,7 @@ final class DatabaseCommands {
         private record Project(String id) {}
     }
 
-    @Command(name = "resize", description = "Restart a database with another amount of memory or a larger disk")
+    @Command(name = "resize", description = "Change the memory of a database, or grow its disk")
     @SuppressWarnings("NullAway.Init")
     static final class Resize extends DatabaseCommand {
         @Option(names = "--memory", paramLabel = "SIZE", description = "New amount of memory")
@@ -112,7 +120,7 @@ final class DatabaseCommands {
             Database database = database(session);
             Doc response = session.change(
                     "POST", database.path(session) + "/resize", body, "resizing database " + database.name());
-            return DatabaseWait.forStatus(database, "ready")
+            return DatabaseWait.forSettled(database)
                     .finish(
                             session,
                             wait,
@@ -122,7 +130,9 @@ final class DatabaseCommands {
         }
     }
 
-    @Command(name = "upgrade", description = "Restart a database with a newer image of the same major version")
+    @Command(
+            name = "upgrade",
+            description = "Install a newer minor version, or copy a database to a newer major version")
     @SuppressWarnings("NullAway.Init")
     static final class Upgrade extends DatabaseCommand {
         @Option(
@@ -131,24 +141,40 @@ final class DatabaseCommands {
                 description = "New image (default: what the tag of the current one points to now)")
         private @Nullable String image;
 
+        @Option(
+                names = "--as",
+                paramLabel = "NAME",
+                description =
+                        "For a newer major version: the new database, which receives the data and the attachments")
+        private @Nullable String name;
+
         @Mixin
         private WaitOptions wait;
 
         @Override
         protected int run(Session session) {
             Database database = database(session);
+            Map<String, Object> body = new LinkedHashMap<>();
+            if (image != null) {
+                body.put("image", image);
+            }
+            if (name != null) {
+                Confirm.byTyping(
+                        session,
+                        database.name(),
+                        "disconnect all clients of " + database.name() + " until its data is copied to " + name);
+                body.put("name", name);
+            }
             Doc response = session.change(
-                    "POST",
-                    database.path(session) + "/upgrade",
-                    image == null ? Map.of() : Map.of("image", image),
-                    "upgrading database " + database.name());
-            return DatabaseWait.forStatus(database, "ready")
+                    "POST", database.path(session) + "/upgrade", body, "upgrading database " + database.name());
+            Database upgraded = Database.of(response);
+            return DatabaseWait.forSettled(upgraded)
                     .finish(
                             session,
                             wait,
                             "started upgrading database " + database.name(),
                             response,
-                            database.describe());
+                            upgraded.describe());
         }
     }
 

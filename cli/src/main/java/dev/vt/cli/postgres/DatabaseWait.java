@@ -33,6 +33,20 @@ record DatabaseWait(String done, Function<Database, Step> progress) {
         });
     }
 
+    /** Waits until the database is ready, and its standby, if it has one, is in sync. */
+    static DatabaseWait forSettled(Database database) {
+        DatabaseWait ready = forStatus(database, "ready");
+        return new DatabaseWait(ready.done(), now -> {
+            Step step = ready.progress().apply(now);
+            Database.Standby standby = now.standby();
+            return step.outcome() != Outcome.SUCCEEDED
+                            || standby == null
+                            || standby.status().equals("in_sync")
+                    ? step
+                    : new Step(null, "ready, standby " + standby.status(), standby.detail());
+        });
+    }
+
     static DatabaseWait forRun(String what, Function<Database, Database.@Nullable Run> last) {
         return new DatabaseWait(what + " succeeded", now -> {
             Database.Run run = requireNonNull(last.apply(now));

@@ -25,6 +25,8 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
         line(session, "version", database.version());
         line(session, "image", database.image());
         line(session, "host", database.host());
+        line(session, "node", database.node());
+        line(session, "standby", standby(database.standby()));
         line(session, "memory", Sizes.text(database.memoryBytes()));
         line(
                 session,
@@ -42,6 +44,12 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
                 "backup store",
                 backup.store().isEmpty() ? "none; the database is not backed up" : backup.store());
         line(session, "restorable", database.window().isEmpty() ? "no" : database.window());
+        backup.gaps()
+                .forEach(gap -> line(
+                        session,
+                        "except between",
+                        Text.time(gap.since()) + " and "
+                                + Text.time(gap.until().plusSeconds(1).toString())));
         line(
                 session,
                 "WAL not stored",
@@ -55,6 +63,17 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
             line(session, "logs", "vt logs --app " + database.serverApp() + " --env db");
         }
         return 0;
+    }
+
+    private static String standby(Database.@Nullable Standby standby) {
+        if (standby == null) {
+            return "none";
+        }
+        return explained(
+                standby.status()
+                        + (standby.node().isEmpty() ? "" : " on " + standby.node())
+                        + (standby.lagBytes() == null ? "" : ", lag " + Text.roundedSize(standby.lagBytes())),
+                standby.detail());
     }
 
     private static String result(Database.@Nullable Run run) {

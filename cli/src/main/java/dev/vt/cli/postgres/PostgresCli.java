@@ -16,6 +16,7 @@ public final class PostgresCli implements ResourceProvider {
             Column.of("NAME", "name"),
             Column.of("STATUS", "status"),
             Column.of("VERSION", "version"),
+            Column.of("STANDBY", "standby.status"),
             Column.size("MEMORY", "memory_bytes"),
             Column.size("DISK", "disk_bytes"),
             new Column("FREE", item -> item.as(Database.class).free()),
@@ -41,6 +42,13 @@ public final class PostgresCli implements ResourceProvider {
                 .example("Grow its disk", "vt postgres resize main --disk 40Gi --wait");
         postgres.add("upgrade", DatabaseCommands.Upgrade::new)
                 .example("Install the latest minor version", "vt postgres upgrade main --wait");
+        postgres.addParent("standby", "Add or remove the standby of a database", standby -> {
+            standby.add("add", StandbyCommands.Add::new)
+                    .example("Survive the loss of a node", "vt postgres standby add main --wait");
+            standby.add("remove", StandbyCommands.Remove::new);
+        });
+        postgres.add("switchover", StandbyCommands.Switchover::new)
+                .example("Move the primary before maintenance", "vt postgres switchover main --wait");
         postgres.add("delete", DatabaseCommands.Delete::new);
         postgres.add("attach", ClientCommands.Attach::new)
                 .example("Give an environment DATABASE_URL", "vt postgres attach main --app shop --env prod");

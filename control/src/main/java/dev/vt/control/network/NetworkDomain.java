@@ -24,6 +24,7 @@ import dev.vt.control.network.overlay.NetworkWatch;
 import dev.vt.control.network.overlay.NodeNetworks;
 import dev.vt.control.network.overlay.OverlayFeature;
 import dev.vt.control.network.overlay.OverlayGauges;
+import dev.vt.control.network.overlay.ProcessNames;
 import dev.vt.control.network.policy.NetworkPolicyFeature;
 import dev.vt.control.network.route.RouteFeature;
 import dev.vt.control.network.route.Routes;
@@ -45,7 +46,8 @@ public final class NetworkDomain {
     private final NodeNetworks networks;
     private final NetworkWatch watch;
 
-    public NetworkDomain(ClusterDomain cluster, FleetDomain fleet, AppsDomain apps, ComputeDomain compute) {
+    public NetworkDomain(
+            ClusterDomain cluster, FleetDomain fleet, AppsDomain apps, ComputeDomain compute, ProcessNames names) {
         this.cluster = cluster;
         this.context = cluster.context;
         this.fleet = fleet;
@@ -54,8 +56,8 @@ public final class NetworkDomain {
         StateReader state = context.state();
         this.ipv4 = new Ipv4Addresses(state);
         this.routes = new Routes(state, () -> cluster.config.get().edge(), ipv4);
-        this.networks =
-                new NodeNetworks(state, cluster.clusters, cluster.servers, compute.placement.members(), this::config);
+        this.networks = new NodeNetworks(
+                state, cluster.clusters, cluster.servers, compute.placement.members(), names, this::config);
         this.watch = new NetworkWatch(state, fleet.nodes, fleet.heartbeats, ipv4, this::config, context.clock());
     }
 

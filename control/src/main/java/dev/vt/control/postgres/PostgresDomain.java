@@ -6,6 +6,7 @@ import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.deploy.rollout.DeployFeature;
 import dev.vt.control.deploy.rollout.Deploys;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.network.policy.NetworkPolicies;
@@ -41,6 +42,7 @@ public final class PostgresDomain {
                 apps,
                 new SecretWriter(context.state(), cluster.keys, context.random()),
                 deploys,
+                new Nodes(context.state(), context.system()),
                 compute.instances,
                 compute.placement.statuses(),
                 compute.commands,

@@ -31,6 +31,7 @@ import dev.vt.control.iam.IamDomain;
 import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.postgres.PostgresDomain;
+import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.server.browsercli.BrowserCliFeature;
 import dev.vt.control.server.overview.OverviewFeature;
 import dev.vt.control.server.overview.ProblemScanner;
@@ -148,7 +149,7 @@ final class Domains {
                 StorageDomain.snapshotLookup(cluster.context.state()));
         this.storage = new StorageDomain(cluster, fleet, apps, compute, pools);
         cluster.store.guard(storage.recoveryHold::check);
-        this.network = new NetworkDomain(cluster, fleet, apps, compute);
+        this.network = new NetworkDomain(cluster, fleet, apps, compute, Databases::processNames);
         this.sites = new SitesDomain(cluster, iam, apps, compute, network, options.siteHosts(), options.dataDir());
         this.backups = storage.backupOverview(sites.backupAdapter);
         this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** A node that runs the scripts of databases as local processes, with the PostgreSQL of this machine. Each environment gets a directory. */
 final class LocalNode {
-    private static final Path START = Path.of("src/main/resources/dev/vt/control/postgres/guest/start.sh");
+    private static final Path SCRIPTS = Path.of("src/main/resources/dev/vt/control/postgres/guest");
 
     private record Server(Map<String, String> variables, Process process) {}
 
@@ -39,9 +39,12 @@ final class LocalNode {
     LocalNode(TestServer server) throws IOException {
         this.root = Files.createTempDirectory("vt-pg");
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));
-        Files.writeString(
-                root.resolve("start.sh"),
-                Files.readString(START).replace("listen_addresses='*'", "listen_addresses=127.0.0.1"));
+        for (String script : List.of("start.sh", "member.sh")) {
+            Files.writeString(
+                    root.resolve(script),
+                    Files.readString(SCRIPTS.resolve(script))
+                            .replace("listen_addresses='*'", "listen_addresses=127.0.0.1"));
+        }
         this.node = TestNode.on(server, "node-1");
         this.dispatcher = Thread.ofVirtual().start(() -> {
             while (!closed) {
@@ -157,14 +160,9 @@ final class LocalNode {
         node.close();
         synchronized (this) {
             for (Server server : servers.values()) {
-                new ProcessBuilder(
-                                "sh",
-                                "-c",
-                                "kill -QUIT $0",
-                                Long.toString(server.process().pid()))
-                        .start()
-                        .waitFor();
+                server.process().destroy();
                 if (!server.process().waitFor(Duration.ofSeconds(10))) {
+                    server.process().descendants().forEach(ProcessHandle::destroyForcibly);
                     server.process().destroyForcibly().waitFor();
                 }
             }

@@ -27,6 +27,30 @@ final class ProcessRules {
         input.network().environments().forEach(env -> out.chain(chain(env), rules(env)));
         out.map("callers", "ipv6_addr : verdict", callers(input::ipv6));
         out.map("callers4", "ipv4_addr : verdict", callers(input::ipv4));
+        List<String> ipv6 = new ArrayList<>();
+        List<String> ipv4 = new ArrayList<>();
+        input.network().environments().stream()
+                .flatMap(env -> ProcessAddress.of(input.subnet(), env).stream())
+                .forEach(process -> process.members().forEach(member -> {
+                    Ipv6Prefix address = Ipv6Prefix.parse(member.address());
+                    ipv6.add(process.ipv6().address() + " . " + address.address());
+                    input.members().ipv4(address).ifPresent(found -> ipv4.add(process.ipv4() + " . " + found));
+                }));
+        out.set("process_members", "ipv6_addr . ipv6_addr", ipv6);
+        out.set("process_members4", "ipv4_addr . ipv4_addr", ipv4);
+        out.chain(
+                "departed",
+                List.of(
+                        "type filter hook forward priority filter - 1; policy accept;",
+                        reset("ip6", input.subnet().processes().toString(), "process_members"),
+                        reset("ip", ProcessAddress.IPV4_RANGE, "process_members4")));
+    }
+
+    /** Resets a connection whose instance no longer belongs to the process. If its node is dead, the client would wait for many minutes. */
+    private String reset(String family, String range, String members) {
+        String dialed = "ct original " + family + " daddr ";
+        return "iifgroup " + input.scope().group() + " meta l4proto tcp ct direction original " + dialed + range + " "
+                + dialed + ". " + family + " daddr != @" + members + " reject with tcp reset";
     }
 
     /** Returns the rules for the hook that changes destinations. */

@@ -68,6 +68,16 @@ public final class DeployFeature implements Feature {
         writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(), null, false, true));
     }
 
+    /** Adds a deploy of one process, which leaves the others as they are. */
+    public void startProcess(Draft draft, Env env, Release release, String process) {
+        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(process), null, false, true));
+    }
+
+    /** Undoes {@link #startProcess}. */
+    public void removeProcess(Draft draft, Env env, String process) {
+        writer.remove(draft, env, process);
+    }
+
     @Override
     public List<OverviewSource> overview() {
         return overview;

@@ -257,6 +257,18 @@ final class DeployWriter {
         supersede(draft, env, plan, id);
     }
 
+    void remove(Draft draft, Env env, String process) {
+        draft.expect(env.key(), env.row().resourceVersion());
+        desired.of(env.id()).stream()
+                .filter(old -> old.processType().equals(process) && old.releaseId() != null)
+                .forEach(old -> draft.append(new DesiredRelease(process, null, old.deployId(), old.effectiveHash())
+                        .event(env.key(), env.owner())));
+        deploys.open(env.id()).stream()
+                .filter(old -> old.processTypes().equals(List.of(process)))
+                .forEach(old ->
+                        deploys.changeStatus(draft, old, DeployStatus.SUPERSEDED, null, "its process was removed"));
+    }
+
     private Map<String, Integer> replicas(Env env, EffectiveManifest effective, DeployPlan plan) {
         Map<String, Integer> stored = new TreeMap<>(scales.of(env.id()));
         stored.putAll(plan.clamps());

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
@@ -55,6 +56,7 @@ public final class NodeNetworks implements Sources.Networks {
     private final Clusters clusters;
     private final Servers servers;
     private final EnvMembers members;
+    private final ProcessNames names;
     private final Supplier<NetworkSection> config;
 
     /** @param config read for each plan */
@@ -63,11 +65,13 @@ public final class NodeNetworks implements Sources.Networks {
             Clusters clusters,
             Servers servers,
             EnvMembers members,
+            ProcessNames names,
             Supplier<NetworkSection> config) {
         this.state = state;
         this.clusters = clusters;
         this.servers = servers;
         this.members = members;
+        this.names = names;
         this.config = config;
     }
 
@@ -96,6 +100,7 @@ public final class NodeNetworks implements Sources.Networks {
                     "node.overlay_key_requested",
                     "node.overlay_key_activated",
                     "edge.enrolled",
+                    "database.topology_changed",
                     "env.egress_set",
                     "env.deleted" -> new AffectedNodes(true, Set.of());
             default ->
@@ -135,6 +140,7 @@ public final class NodeNetworks implements Sources.Networks {
         List<String> underlay = new ArrayList<>(serverHosts);
         nodes.forEach(node -> underlay.addAll(node.underlay()));
         underlay.addAll(edgeAddresses(handle));
+        Map<String, UnaryOperator<String>> renamed = names.of(handle, envIds);
         return new NetworkFacts(
                 prefix,
                 nodes,
@@ -145,7 +151,8 @@ public final class NodeNetworks implements Sources.Networks {
                                         .map(each -> new NetworkFacts.Placed(
                                                 each.instanceId(),
                                                 each.envId(),
-                                                each.processType(),
+                                                renamed.getOrDefault(each.envId(), UnaryOperator.identity())
+                                                        .apply(each.processType()),
                                                 each.address(),
                                                 each.ready(),
                                                 each.ports())),

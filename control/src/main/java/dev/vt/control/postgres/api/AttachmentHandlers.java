@@ -129,6 +129,30 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         Databases.edit(draft, database).update(new DatabaseEvent.AttachmentsChanged(rest));
     }
 
+    /** Each environment gets a new role. A secret that its user has changed stays as it is. */
+    void moveAll(Draft draft, Database from, Database to) {
+        List<Database.Attachment> moved = new ArrayList<>();
+        for (Database.Attachment old : from.clients().attachments()) {
+            Env env = services.apps().envs.find(from.org(), old.envId()).orElseThrow();
+            if (env.row().deleted()) {
+                continue;
+            }
+            Database.Attachment attachment = new Database.Attachment(env.id(), old.variable(), draft.newId("pgrole"));
+            if (content(from, old) == Content.OWN) {
+                try (SecretBytes url = url(to, attachment)) {
+                    services.secrets().set(draft, env, old.variable(), url);
+                }
+            }
+            policies.revoke(draft, env.id(), from.envId(), Database.PORT);
+            policies.allow(draft, env, services.apps().envs.require(to.org(), to.envId()), Database.PORT);
+            moved.add(attachment);
+        }
+        boolean guarded = views.isProtected(from);
+        Databases.edit(draft, from)
+                .append(new DatabaseEvent.AttachmentsChanged(new Database.Clients(List.of(), guarded)));
+        Databases.edit(draft, to).append(new DatabaseEvent.AttachmentsChanged(new Database.Clients(moved, guarded)));
+    }
+
     private Env env(Call call, Draft draft) {
         Permissions.requireScope(call, "secrets:write");
         Env env = services.apps().envs.require(call.org(), call.pathParameter("env_id"));

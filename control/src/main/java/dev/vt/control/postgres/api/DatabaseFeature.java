@@ -31,6 +31,7 @@ public final class DatabaseFeature implements Feature {
     private final DatabaseHandlers databases;
     private final AttachmentHandlers attachments;
     private final RestoreHandlers restores;
+    private final SwitchoverHandler switchovers;
     private final SealedRecords sealed;
     private final DatabaseOverview overview;
     private final DatabaseReconciler reconciler;
@@ -40,9 +41,10 @@ public final class DatabaseFeature implements Feature {
         this.databases = new DatabaseHandlers(services, views);
         this.attachments = new AttachmentHandlers(services, views, policies);
         this.restores = new RestoreHandlers(services, views, deploys);
+        this.switchovers = new SwitchoverHandler(services, views);
         this.sealed = services.databases().sealedRecords();
         this.overview = new DatabaseOverview(services, views);
-        this.reconciler = new DatabaseReconciler(services);
+        this.reconciler = new DatabaseReconciler(services, attachments::moveAll);
     }
 
     @Override
@@ -76,15 +78,36 @@ public final class DatabaseFeature implements Feature {
                         .audited(),
                 Endpoint.post("databases.resize", ITEM + "/resize", WRITE, databases::resize)
                         .withSignature(signature(
-                                "Restart a database with another amount of memory or a larger disk",
-                                Kind.START,
+                                "Change the memory of a database, or grow its disk",
+                                Kind.UPDATE,
                                 DatabaseHandlers.Resize.class))
                         .audited(),
                 Endpoint.post("databases.upgrade", ITEM + "/upgrade", WRITE, databases::upgrade)
                         .withSignature(signature(
-                                "Restart a database with another image of the same major version",
-                                Kind.START,
+                                "Change the image of a database, or copy it to a newer major version",
+                                Kind.CREATE,
                                 DatabaseHandlers.Upgrade.class))
+                        .audited(),
+                Endpoint.put(
+                                "databases.add_standby",
+                                ITEM + "/standby",
+                                WRITE,
+                                call -> databases.setStandby(call, true))
+                        .withSignature(
+                                signature("Add a synchronous standby with automatic failover", Kind.UPDATE, null))
+                        .audited(),
+                Endpoint.delete(
+                                "databases.remove_standby",
+                                ITEM + "/standby",
+                                WRITE,
+                                call -> databases.setStandby(call, false))
+                        .withSignature(signature("Remove the standby of a database", Kind.UPDATE, null))
+                        .audited(),
+                Endpoint.post("databases.switchover", ITEM + "/switchover", WRITE, switchovers::switchOver)
+                        .withSignature(signature(
+                                "Make the standby of a database its primary",
+                                Kind.UPDATE,
+                                SwitchoverHandler.Switchover.class))
                         .audited(),
                 Endpoint.post("databases.password", ITEM + "/password", Access.org("exec:write"), databases::password)
                         .withSignature(new Signature(

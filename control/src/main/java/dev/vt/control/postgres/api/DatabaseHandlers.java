@@ -17,12 +17,14 @@ import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.iam.auth.Permissions;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.DatabaseKey;
@@ -30,6 +32,7 @@ import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.database.ImportSource;
 import dev.vt.control.postgres.guest.PostgresManifest;
 import dev.vt.control.postgres.lifecycle.Creation;
+import dev.vt.control.postgres.lifecycle.Members;
 import dev.vt.control.postgres.lifecycle.Services;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -59,7 +62,10 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
             Long memoryBytes,
 
             @Doc("The default is 10 GiB.") @Range(min = MIN_DISK, max = MAX_SIZE) @Nullable
-            Long diskBytes) {}
+            Long diskBytes,
+
+            @Doc("Whether to run a synchronous standby on another node.") @OmitEmpty
+            boolean standby) {}
 
     record Resize(
             @Range(min = MIN_MEMORY, max = MAX_SIZE) @Nullable
@@ -70,7 +76,12 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
 
     record Upgrade(
             @Doc("The default is the current reference, whose tag may have moved.") @Text(min = 1, max = 512) @Nullable
-            String image) {}
+            String image,
+
+            @Doc("For a newer major version: the new database, which receives the data and the attachments.")
+            @Text(pattern = NAME)
+            @Nullable
+            String name) {}
 
     record Import(
             @Doc("postgres://USER:PASSWORD@HOST:PORT/DATABASE. It is stored encrypted until the import ends.")
@@ -107,11 +118,15 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
         long disk = wholeMebibytes(requireNonNullElse(body.diskBytes(), DEFAULT_DISK));
         return views.mutate(call, draft -> {
             Project project = new Projects(services.context().state()).require(call.org(), body.projectId());
+            if (body.standby()) {
+                requireTwoNodes();
+            }
             ReleaseImages images = resolve(call, reference, memory, disk);
             DatabaseViews.audit(
                     draft,
                     call,
-                    new Creation(project, body.name(), images, memory, disk, null, false).addTo(draft, services));
+                    new Creation(project, body.name(), images, memory, disk, null, false)
+                            .addTo(draft, services, body.standby()));
         });
     }
 
@@ -135,7 +150,8 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                 draft.resource(database.id());
                 return;
             }
-            redeploy(call, draft, database, images(database), memory, disk);
+            new Members(services, database).grow(draft, disk);
+            update(call, draft, database, images(database), memory, disk, old.standby());
         });
     }
 
@@ -147,6 +163,10 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
             ReleaseImages current = images(database);
             ReleaseImages wanted =
                     resolve(call, requireNonNullElse(body.image(), old.image()), old.memoryBytes(), old.diskBytes());
+            if (body.name() != null) {
+                upgradeAs(call, draft, database, wanted, body.name());
+                return;
+            }
             if (wanted.app().imageDigest().equals(current.app().imageDigest())) {
                 draft.resource(database.id());
                 return;
@@ -158,10 +178,52 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                         ErrorCode.IMAGE_UNSUPPORTED,
                         "both images must declare the same PG_MAJOR; the current one has " + from.orElse("none")
                                 + " and the new one " + to.orElse("none"),
-                        "create a database with the new image, and import this one into it");
+                        "vt postgres upgrade " + database.name() + " --image "
+                                + wanted.app().imageRef() + " --as " + database.name() + "-" + to.orElse("new"));
             }
-            redeploy(call, draft, database, wanted, old.memoryBytes(), old.diskBytes());
+            update(call, draft, database, wanted, old.memoryBytes(), old.diskBytes(), old.standby());
         });
+    }
+
+    private void upgradeAs(Call call, Draft draft, Database source, ReleaseImages images, String name) {
+        Permissions.requireScope(call, "secrets:write");
+        int from = majorVersion(images(source)).map(Integer::valueOf).orElse(0);
+        if (majorVersion(images).filter(to -> Integer.parseInt(to) < from).isPresent()) {
+            throw new ProblemException(Problem.of(
+                    ErrorCode.IMAGE_UNSUPPORTED, "the new image must have PostgreSQL " + from + " or newer"));
+        }
+        services.databases().upgradeOf(source.id()).ifPresent(other -> {
+            throw DatabaseViews.refusal(
+                    ErrorCode.INVALID_STATE,
+                    source.name() + " is already being upgraded",
+                    "vt postgres describe " + other.name());
+        });
+        Database.Origin origin = new Database.Origin(source.id(), draft.now(), true, false);
+        Creation.copyOf(services, source, name, origin, views.isProtected(source))
+                .with(images)
+                .addTo(draft, services, source.spec().standby());
+        DatabaseViews.audit(draft, call, source.id());
+    }
+
+    Reply setStandby(Call call, boolean wanted) {
+        return views.mutate(call, draft -> {
+            Database database = running(views.changeable(call, "changing the standby"));
+            Database.Spec old = database.spec();
+            draft.resource(database.id());
+            if (wanted == old.standby()) {
+                return;
+            }
+            if (wanted) {
+                requireTwoNodes();
+            }
+            update(call, draft, database, images(database), old.memoryBytes(), old.diskBytes(), wanted);
+        });
+    }
+
+    private void requireTwoNodes() {
+        if (services.nodes().all().size() < 2) {
+            throw DatabaseViews.refusal(ErrorCode.NODE_NOT_ELIGIBLE, "a standby needs a second node", "vt nodes list");
+        }
     }
 
     /** A server cannot start on the data directory of another major version. */
@@ -190,17 +252,24 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                 .images();
     }
 
-    private void redeploy(Call call, Draft draft, Database database, ReleaseImages images, long memory, long disk) {
+    /** The leader restarts the members that need it. */
+    private void update(
+            Call call, Draft draft, Database database, ReleaseImages images, long memory, long disk, boolean standby) {
         AppsDomain apps = services.apps();
         Release release = apps.releases.create(
                 draft,
                 apps.apps.require(call.org(), database.appId()).owner(),
                 images,
                 PostgresManifest.of(memory, disk));
-        services.deploy().start(draft, apps.envs.require(call.org(), database.envId()), release);
+        draft.rehearse(trial -> services.deploy()
+                .startProcess(
+                        trial,
+                        apps.envs.require(call.org(), database.envId()),
+                        release,
+                        database.replication().primary()));
         Databases.edit(draft, database)
                 .update(new DatabaseEvent.Updated(
-                        new Database.Spec(release.id(), images.app().imageRef(), memory, disk)));
+                        new Database.Spec(release.id(), images.app().imageRef(), memory, disk, standby)));
         DatabaseViews.audit(draft, call, database.id());
     }
 

@@ -67,6 +67,15 @@ record DatabaseOverview(Services services, DatabaseViews views) {
                     (free >> 20) + " MiB are free",
                     grow));
         }
+        StandbyResponse standby = database.standby();
+        if (standby != null && standby.detail() != null) {
+            found.add(ActiveProblem.warning(
+                    "database_standby_unavailable",
+                    subject,
+                    name + " has no standby that can take over",
+                    standby.detail(),
+                    describe));
+        }
         DatabaseResponse.Backup backup = database.backup();
         Instant until = backup.restorableUntil();
         if (backup.error() != null) {
@@ -123,7 +132,7 @@ record DatabaseOverview(Services services, DatabaseViews views) {
                 running.add(operation(
                         database,
                         database.id(),
-                        database.isDrill() ? "drill" : "restore",
+                        database.isDrill() ? "drill" : database.isUpgrade() ? "upgrade" : "restore",
                         detail,
                         database.row().createdAt()));
             } else if (copying != null && Database.Run.isRunning(copying)) {

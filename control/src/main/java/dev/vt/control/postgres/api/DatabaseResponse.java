@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.postgres.database.Database;
@@ -47,6 +48,8 @@ record DatabaseResponse(
         @Nullable
         String instanceId,
 
+        @Doc("The node of the primary.") @Nullable String node,
+        @Nullable StandbyResponse standby,
         List<Attachment> attachments,
         Backup backup,
         Database.@Nullable Origin restoredFrom,
@@ -80,17 +83,25 @@ record DatabaseResponse(
             @Doc("The latest such time. Later commits are lost if its node is.") @Nullable
             Instant restorableUntil,
 
+            @Doc("The periods in between that cannot be restored, because the primary changed.") @OmitEmpty
+            List<RestoreWindow.Gap> gaps,
+
             @Doc("The finished WAL that is not in the store yet.") @Nullable
             Long pendingWalBytes,
 
             @Nullable String error) {}
 
+    /** The names of the nodes that have the members. */
+    record Nodes(@Nullable String primary, @Nullable String standby) {}
+
     /** Pure. */
     static DatabaseResponse of(
-            Database database, Observation seen, String host, @Nullable String instanceId, Instant now) {
-        Optional<Observation.Server> server =
-                seen.current(now).filter(_ -> instanceId != null && database.phase() == Database.Phase.RUNNING);
-        Optional<RestoreWindow> window = RestoreWindow.of(database.baseBackups(), seen.archived());
+            Database database, Observation seen, String host, Nodes nodes, @Nullable String instanceId, Instant now) {
+        Optional<Observation.Server> server = seen.current(now)
+                .filter(_ -> instanceId != null
+                        && !database.replication().stage().changesPrimary()
+                        && database.phase() == Database.Phase.RUNNING);
+        Optional<RestoreWindow> window = RestoreWindow.of(database.baseBackups(), seen.timelines());
         Status status = status(database, seen, server);
         List<String> roles = seen.server() == null ? List.of() : seen.server().roles();
         return new DatabaseResponse(
@@ -100,8 +111,12 @@ record DatabaseResponse(
                 switch (status) {
                     case FAILED -> database.failure();
                     case READ_ONLY -> "its disk was full";
-                    case UNAVAILABLE -> requireNonNullElse(seen.detail(), "it has not answered recently");
-                    case CREATING, READY, UPDATING, DELETING -> seen.detail();
+                    case UNAVAILABLE -> whyUnavailable(database, seen);
+                    case UPDATING ->
+                        seen.detail() == null && seen.standby() != null
+                                ? seen.standby().problem()
+                                : seen.detail();
+                    case CREATING, READY, DELETING -> seen.detail();
                     case DELETED -> null;
                 },
                 host,
@@ -112,6 +127,8 @@ record DatabaseResponse(
                 server.map(Observation.Server::freeBytes).orElse(null),
                 Database.APP_PREFIX + database.name(),
                 instanceId,
+                nodes.primary(),
+                StandbyResponse.of(database, seen, nodes.standby(), now),
                 database.clients().attachments().stream()
                         .map(each -> new Attachment(each.envId(), each.variable(), roles.contains(each.role())))
                         .toList(),
@@ -119,11 +136,22 @@ record DatabaseResponse(
                         database.backups() == null ? null : database.backups().store(),
                         window.map(RestoreWindow::from).orElse(null),
                         window.map(RestoreWindow::until).orElse(null),
+                        window.map(RestoreWindow::gaps).orElse(List.of()),
                         server.map(Observation.Server::pendingWalBytes).orElse(null),
                         seen.backupError()),
                 database.origin(),
                 database.lastImport(),
                 database.lastDrill());
+    }
+
+    private static String whyUnavailable(Database database, Observation seen) {
+        if (database.replication().stage().changesPrimary()) {
+            return "the standby is taking over";
+        }
+        if (seen.server() != null && seen.server().closedFor() != null) {
+            return "it refuses connections while it is copied to a newer major version";
+        }
+        return requireNonNullElse(seen.detail(), "it has not answered recently");
     }
 
     private static Status status(Database database, Observation seen, Optional<Observation.Server> server) {
@@ -138,7 +166,8 @@ record DatabaseResponse(
                 if (!seen.releaseId().equals(database.spec().releaseId())) {
                     yield Status.UPDATING;
                 }
-                yield server.map(running -> running.readOnly() ? Status.READ_ONLY : Status.READY)
+                yield server.filter(running -> running.closedFor() == null)
+                        .map(running -> running.readOnly() ? Status.READ_ONLY : Status.READY)
                         .orElse(Status.UNAVAILABLE);
             }
         };

@@ -3,6 +3,7 @@ package dev.vt.control.postgres.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.compute.instance.Instance;
+import dev.vt.control.fleet.node.Node;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
@@ -11,12 +12,14 @@ import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.postgres.database.Database;
-import dev.vt.control.postgres.guest.PostgresManifest;
+import dev.vt.control.postgres.lifecycle.Members;
 import dev.vt.control.postgres.lifecycle.Services;
+import dev.vt.control.postgres.replication.Replication;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Builds responses, and finds the database of a request. Thread-safe. */
@@ -26,8 +29,20 @@ record DatabaseViews(Services services) {
                 database,
                 services.databases().observation(database.id()),
                 host(database),
+                members(database),
                 services.readyInstance(database).map(Instance::id).orElse(null),
                 services.context().clock().instant());
+    }
+
+    private DatabaseResponse.Nodes members(Database database) {
+        Members members = new Members(services, database);
+        Replication state = database.replication();
+        return new DatabaseResponse.Nodes(
+                members.node(state.primary()).map(Node::name).orElse(null),
+                Optional.ofNullable(state.standby())
+                        .flatMap(members::node)
+                        .map(Node::name)
+                        .orElse(null));
     }
 
     ObjectNode json(Database database) {
@@ -41,7 +56,7 @@ record DatabaseViews(Services services) {
                 .read(handle -> Orgs.namesById(handle, List.of(orgId)))
                 .get(orgId);
         return String.join(
-                ".", PostgresManifest.PROCESS, Database.ENV, Database.APP_PREFIX + database.name(), org, "vt.internal");
+                ".", Database.PRIMARY_NAME, Database.ENV, Database.APP_PREFIX + database.name(), org, "vt.internal");
     }
 
     /** Returns the database in the path, even if it was deleted. */
@@ -68,6 +83,12 @@ record DatabaseViews(Services services) {
             throw refusal(
                     ErrorCode.INVALID_STATE,
                     "database " + database.name() + " " + state,
+                    "vt postgres describe " + database.name());
+        }
+        if (database.isUpgrade() && database.phase() == Database.Phase.CREATING) {
+            throw refusal(
+                    ErrorCode.INVALID_STATE,
+                    "database " + database.name() + " is still being created",
                     "vt postgres describe " + database.name());
         }
         return database;

@@ -12,6 +12,7 @@ import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.Observation;
 import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.lifecycle.Creation;
 import dev.vt.control.postgres.lifecycle.Drills;
@@ -72,19 +73,30 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
             RestoreWindow window = window(source);
             Instant time = time(call, body, draft.now()).orElse(window.until());
             // A running source stores the missing WAL within seconds.
+            Observation seen = services.databases().observation(source.id());
             boolean catchesUp = views.of(source).version() != null
-                    && services.databases().observation(source.id()).backupError() == null;
-            if (time.isBefore(window.from())
-                    || (time.isAfter(window.until()) && (!catchesUp || time.isAfter(draft.now())))) {
+                    && seen.backupError() == null
+                    && window.spans()
+                            .getLast()
+                            .archived()
+                            .timeline()
+                            .equals(seen.timelines().getLast().timeline());
+            if (time.isAfter(window.until())
+                    ? !catchesUp || time.isAfter(draft.now())
+                    : window.spanAt(time).isEmpty()) {
                 throw DatabaseViews.refusal(
                         ErrorCode.BACKUP_NOT_USABLE,
-                        "database " + source.name() + " can be restored " + window.describe() + ", but not to "
+                        "database " + source.name() + " can be restored " + window.describe(time) + ", but not to "
                                 + time.truncatedTo(ChronoUnit.SECONDS),
                         "vt postgres restore " + source.id() + " --as " + body.name());
             }
             boolean guarded = views.isProtected(source) && body.scrubSql() == null;
             String id = Creation.copyOf(
-                            services, source, body.name(), new Database.Origin(source.id(), time, false), guarded)
+                            services,
+                            source,
+                            body.name(),
+                            new Database.Origin(source.id(), time, false, false),
+                            guarded)
                     .addTo(draft, services);
             if (body.scrubSql() != null) {
                 services.databases().putScrub(draft, id, body.scrubSql());

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.AggregateTable;
@@ -12,6 +13,7 @@ import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.framework.resource.Resource;
 import dev.vt.control.framework.resource.ResourceType;
 import dev.vt.control.framework.resource.Scope;
+import dev.vt.control.postgres.replication.Replication;
 import dev.vt.eventlog.AggregateKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -36,6 +38,7 @@ public record Database(
         @Nullable Origin origin,
         Phase phase,
         @Nullable String failure,
+        Topology topology,
         Clients clients,
         @Nullable Backups backups,
         @Nullable Run lastImport,
@@ -44,6 +47,7 @@ public record Database(
     public static final int PORT = 5432;
     public static final String APP_PREFIX = "pg-";
     public static final String ENV = "db";
+    public static final String PRIMARY_NAME = "postgres";
 
     /** Names are unique in the org, as the DNS names of apps are. The row also has the id of a project. */
     public static final ResourceType<Database> TYPE = new ResourceType<>(
@@ -59,6 +63,7 @@ public record Database(
                             "origin text",
                             "phase text COLLATE \"C\" NOT NULL",
                             "failure text",
+                            "topology text NOT NULL",
                             "clients text NOT NULL",
                             "backups text",
                             "last_import text",
@@ -75,14 +80,22 @@ public record Database(
         DELETING
     }
 
-    /** The release that runs it, and what that release contains. */
-    public record Spec(@Schema.Id("rel") String releaseId, String image, long memoryBytes, long diskBytes) {}
+    /** The release that runs it, what that release contains, and whether it should have a standby. */
+    public record Spec(
+            @Schema.Id("rel") String releaseId,
+            String image,
+            long memoryBytes,
+            long diskBytes,
+            @OmitEmpty boolean standby) {}
 
     /** The database and the time that a copy is restored from. */
     @Ref("DatabaseOrigin")
     public record Origin(
             @Schema.Id("pg") String databaseId,
             Instant time,
+
+            @Doc("Whether it is a dump of the source in a newer major version.") @OmitEmpty
+            boolean upgrade,
 
             @Doc("Whether the copy is a restore drill, which is deleted automatically.")
             boolean drill) {}
@@ -122,7 +135,11 @@ public record Database(
      * @param consistentAt the earliest time to which it can be restored, by the clock of the instance
      * @param storedAt by the clock of the server, which the schedule and the retention use
      */
-    public record BaseBackup(String id, int parts, String firstSegment, Instant consistentAt, Instant storedAt) {}
+    public record BaseBackup(String id, int parts, String firstSegment, Instant consistentAt, Instant storedAt) {
+        public String timeline() {
+            return RestoreWindow.timelineOf(firstSegment);
+        }
+    }
 
     /** An import or a restore drill. */
     @Ref("DatabaseRun")
@@ -158,6 +175,7 @@ public record Database(
                 JsonColumns.readNullable(row, "origin", Origin.class),
                 JsonColumns.constant(row, "phase", Phase.class),
                 row.getString("failure"),
+                JsonColumns.read(row, "topology", Topology.class),
                 JsonColumns.read(row, "clients", Clients.class),
                 JsonColumns.readNullable(row, "backups", Backups.class),
                 JsonColumns.readNullable(row, "last_import", Run.class),
@@ -173,8 +191,16 @@ public record Database(
         return new OrgScope(requireNonNull(row.orgId()));
     }
 
+    public Replication replication() {
+        return topology.state();
+    }
+
     public boolean isDrill() {
         return origin != null && origin.drill();
+    }
+
+    public boolean isUpgrade() {
+        return origin != null && origin.upgrade();
     }
 
     public List<BaseBackup> baseBackups() {

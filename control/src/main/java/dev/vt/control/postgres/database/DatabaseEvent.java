@@ -30,6 +30,9 @@ public sealed interface DatabaseEvent {
     @EventType("database.updated")
     record Updated(Database.Spec spec) implements DatabaseEvent {}
 
+    @EventType("database.topology_changed")
+    record TopologyChanged(Topology topology) implements DatabaseEvent {}
+
     @EventType("database.attachments_changed")
     record AttachmentsChanged(Database.Clients clients) implements DatabaseEvent {}
 

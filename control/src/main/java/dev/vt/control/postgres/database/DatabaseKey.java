@@ -13,6 +13,9 @@ public record DatabaseKey(byte[] secret) {
     /** The role for connections through a port forward. */
     public static final String ADMIN = "admin";
 
+    /** The role with which a standby connects. */
+    public static final String REPLICATOR = "vt_replicator";
+
     public static DatabaseKey generate(SecureRandom random) {
         byte[] secret = new byte[Sealing.KEY_BYTES];
         random.nextBytes(secret);

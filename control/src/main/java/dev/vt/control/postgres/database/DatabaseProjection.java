@@ -7,7 +7,7 @@ import java.util.List;
 /** Maintains the core view {@code databases}. */
 public final class DatabaseProjection extends ResourceProjection<DatabaseEvent> {
     public DatabaseProjection() {
-        super(Database.TYPE, DatabaseEvent.CODEC, 1);
+        super(Database.TYPE, DatabaseEvent.CODEC, 2);
     }
 
     @Override
@@ -21,6 +21,7 @@ public final class DatabaseProjection extends ResourceProjection<DatabaseEvent> 
                         .set("spec", JsonColumns.text(created.spec()))
                         .set("origin", JsonColumns.text(created.origin()))
                         .set("clients", JsonColumns.text(new Database.Clients(List.of(), created.guarded())))
+                        .set("topology", JsonColumns.text(Topology.INITIAL))
                         .insert();
             case DatabaseEvent.Initialized() ->
                 phase(row, Database.Phase.RUNNING).update();
@@ -28,6 +29,8 @@ public final class DatabaseProjection extends ResourceProjection<DatabaseEvent> 
                 phase(row, Database.Phase.FAILED).set("failure", detail).update();
             case DatabaseEvent.Updated(var spec) ->
                 row.set("spec", JsonColumns.text(spec)).update();
+            case DatabaseEvent.TopologyChanged(var topology) ->
+                row.set("topology", JsonColumns.text(topology)).update();
             case DatabaseEvent.AttachmentsChanged(var clients) ->
                 row.set("clients", JsonColumns.text(clients)).update();
             case DatabaseEvent.BackupsChanged(var backups) ->

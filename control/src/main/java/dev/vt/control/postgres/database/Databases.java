@@ -11,11 +11,15 @@ import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.SealedRecords;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.postgres.replication.Replication;
 import dev.vt.eventlog.SideOperation;
 import dev.vt.kernel.Json;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Reads databases, and reads and writes their side records. Thread-safe. */
@@ -38,6 +42,24 @@ public final class Databases extends ResourceQueries<Database> {
 
     public static Edit<DatabaseEvent> edit(Draft draft, Database database) {
         return Database.TYPE.edit(draft, DatabaseEvent.CODEC, database);
+    }
+
+    public static void changeTopology(Draft draft, Database database, Replication next, @Nullable String fault) {
+        edit(draft, database)
+                .update(new DatabaseEvent.TopologyChanged(database.topology().next(next, fault, draft.now())));
+    }
+
+    /** Gives the primary the name that clients use, whichever member it is. Members find each other by the same names. */
+    public static Map<String, UnaryOperator<String>> processNames(Handle handle, List<String> envIds) {
+        return handle.createQuery("SELECT * FROM databases WHERE own_env_id = ANY(:envs)")
+                .bindArray("envs", String.class, envIds)
+                .map((row, _) -> Database.of(row))
+                .collectToMap(
+                        Database::envId,
+                        database ->
+                                member -> member.equals(database.replication().primary())
+                                        ? Database.PRIMARY_NAME
+                                        : member.equals(database.replication().standby()) ? "standby" : "retired");
     }
 
     /** Also returns a deleted database. */
@@ -72,6 +94,11 @@ public final class Databases extends ResourceQueries<Database> {
                 .toList();
     }
 
+    /** Returns the database that is being created to replace this one. */
+    public Optional<Database> upgradeOf(String id) {
+        return restoringFrom(id).stream().filter(Database::isUpgrade).findFirst();
+    }
+
     public Observation observation(String id) {
         return state.side(OBSERVATION, id)
                 .map(record -> RecordJson.read(Json.parse(record.content()), Observation.class))
@@ -84,7 +111,7 @@ public final class Databases extends ResourceQueries<Database> {
 
     public Optional<RestoreWindow> window(Database database) {
         return RestoreWindow.of(
-                database.baseBackups(), observation(database.id()).archived());
+                database.baseBackups(), observation(database.id()).timelines());
     }
 
     public void putKey(Draft draft, String id, DatabaseKey key) {

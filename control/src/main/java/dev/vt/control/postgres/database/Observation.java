@@ -1,18 +1,21 @@
 package dev.vt.control.postgres.database;
 
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the leader last saw of a database. It is a side record, because it changes too often for the log.
  *
- * @param releaseId the release that last answered
+ * @param releaseId the last release that was in effect on all members
  * @param server null if the database could not be queried
  * @param detail why that is so, or what its creation waits for
  * @param archived null until WAL has been stored
+ * @param earlier the stored WAL of previous primaries, oldest first
  */
 public record Observation(
         Instant at,
@@ -20,19 +23,36 @@ public record Observation(
         @Nullable Server server,
         @Nullable String detail,
         @Nullable Archived archived,
-        @Nullable String backupError) {
+        @OmitEmpty List<Archived> earlier,
+        @Nullable String backupError,
+        @Nullable Standby standby) {
     /** An older observation says nothing about the present. */
     public static final Duration MAX_AGE = Duration.ofMinutes(3);
 
-    public static final Observation NONE = new Observation(Instant.EPOCH, null, null, null, null, null);
+    public static final Observation NONE =
+            new Observation(Instant.EPOCH, null, null, null, null, List.of(), null, null);
+
+    public Observation {
+        earlier = List.copyOf(earlier);
+    }
+
+    /** @param problem why there is no standby, or why it makes no progress */
+    public record Standby(@Nullable Long lagBytes, @Nullable String problem) {}
 
     /**
      * The running PostgreSQL server.
      *
      * @param readOnly whether it refuses writes, because its disk was full
      * @param roles the roles of attachments that it has
+     * @param closedFor the upgraded copy for which it refuses clients
      */
-    public record Server(String version, long freeBytes, boolean readOnly, long pendingWalBytes, List<String> roles) {
+    public record Server(
+            String version,
+            long freeBytes,
+            boolean readOnly,
+            long pendingWalBytes,
+            List<String> roles,
+            @Nullable String closedFor) {
         public Server {
             roles = List.copyOf(roles);
         }
@@ -47,6 +67,10 @@ public record Observation(
      */
     public record Archived(
             String restorePoint, String lastSegment, long lastCommitId, Instant lastCommitAt, Instant until) {
+        public String timeline() {
+            return RestoreWindow.timelineOf(lastSegment);
+        }
+
         public Archived extendedTo(Instant time) {
             return new Archived(restorePoint, lastSegment, lastCommitId, lastCommitAt, time);
         }
@@ -55,5 +79,9 @@ public record Observation(
     /** Returns the server if it was seen recently. */
     public Optional<Server> current(Instant now) {
         return Optional.ofNullable(server).filter(_ -> now.isBefore(at.plus(MAX_AGE)));
+    }
+
+    public List<Archived> timelines() {
+        return Stream.concat(earlier.stream(), Stream.ofNullable(archived)).toList();
     }
 }

@@ -1,35 +1,84 @@
 package dev.vt.control.postgres.database;
 
+import dev.vt.control.framework.json.Schema.Ref;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
- * The times to which a database can be restored, and the backups that each needs. Pure.
+ * The times to which a database can be restored, and the backups that each needs. Each primary has its own timeline and base backups, so a change
+ * of the primary leaves a gap. Pure.
  *
- * @param bases oldest first; never empty
+ * @param spans oldest first; never empty
  */
-public record RestoreWindow(List<Database.BaseBackup> bases, Observation.Archived archived) {
+public record RestoreWindow(List<Span> spans) {
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSS'+00'").withZone(ZoneOffset.UTC);
+    private static final int TIMELINE_DIGITS = 8;
+
+    /**
+     * The backups of one timeline.
+     *
+     * @param bases oldest first
+     */
+    public record Span(List<Database.BaseBackup> bases, Observation.Archived archived) {
+        public Span {
+            bases = List.copyOf(bases);
+        }
+
+        Instant from() {
+            return bases.getFirst().consistentAt();
+        }
+
+        /** @param time within the span */
+        public Database.BaseBackup baseFor(Instant time) {
+            return bases.reversed().stream()
+                    .filter(base -> !base.consistentAt().isAfter(time))
+                    .findFirst()
+                    .orElseThrow();
+        }
+
+        /**
+         * Returns the PostgreSQL setting that stops recovery at a time within the span. Recovery to a time fails unless it finds a later commit, so
+         * the restore point stands for all times since the last one.
+         */
+        public String targetFor(Instant time) {
+            return time.isBefore(archived.lastCommitAt())
+                    ? "recovery_target_time=" + TIMESTAMP.format(time)
+                    : "recovery_target_name=" + archived.restorePoint();
+        }
+    }
+
+    /** A period that cannot be restored. Its ends can be. */
+    @Ref("DatabaseBackupGap")
+    public record Gap(Instant since, Instant until) {}
 
     public RestoreWindow {
-        bases = List.copyOf(bases);
+        spans = List.copyOf(spans);
     }
 
     /** A base backup counts only once a stored commit follows it, because recovery cannot stop before the backup's end. */
-    public static Optional<RestoreWindow> of(List<Database.BaseBackup> all, Observation.@Nullable Archived archived) {
-        if (archived == null) {
-            return Optional.empty();
-        }
-        List<Database.BaseBackup> usable = all.stream()
-                .filter(base -> !base.consistentAt().isAfter(archived.lastCommitAt()))
+    public static Optional<RestoreWindow> of(List<Database.BaseBackup> all, List<Observation.Archived> timelines) {
+        List<Span> spans = timelines.stream()
+                .map(archived -> new Span(usable(all, archived), archived))
+                .filter(span -> !span.bases().isEmpty())
                 .toList();
-        return usable.isEmpty() ? Optional.empty() : Optional.of(new RestoreWindow(usable, archived));
+        return spans.isEmpty() ? Optional.empty() : Optional.of(new RestoreWindow(spans));
+    }
+
+    private static List<Database.BaseBackup> usable(List<Database.BaseBackup> all, Observation.Archived archived) {
+        return all.stream()
+                .filter(base -> base.timeline().equals(archived.timeline())
+                        && !base.consistentAt().isAfter(archived.lastCommitAt()))
+                .toList();
+    }
+
+    public static String timelineOf(String segment) {
+        return segment.substring(0, TIMELINE_DIGITS);
     }
 
     /** Returns the backups that the times since {@code start} need: the last one before it, and all later ones. */
@@ -40,34 +89,39 @@ public record RestoreWindow(List<Database.BaseBackup> bases, Observation.Archive
     }
 
     public Instant from() {
-        return bases.getFirst().consistentAt();
+        return spans.getFirst().from();
     }
 
     public Instant until() {
-        return archived.until();
+        return spans.getLast().archived().until();
     }
 
-    /** @param time within the window */
-    public Database.BaseBackup baseFor(Instant time) {
-        return bases.reversed().stream()
-                .filter(base -> !base.consistentAt().isAfter(time))
-                .findFirst()
-                .orElseThrow();
+    public Optional<Span> spanAt(Instant time) {
+        return spans.reversed().stream()
+                .filter(span -> !time.isBefore(span.from())
+                        && !time.isAfter(span.archived().until()))
+                .findFirst();
     }
 
-    /**
-     * Returns the PostgreSQL setting that stops recovery at a time within the window. Recovery to a time fails unless it finds a later commit, so
-     * the restore point stands for all times since the last one.
-     */
-    public String targetFor(Instant time) {
-        return time.isBefore(archived.lastCommitAt())
-                ? "recovery_target_time=" + TIMESTAMP.format(time)
-                : "recovery_target_name=" + archived.restorePoint();
+    public List<Gap> gaps() {
+        return IntStream.range(1, spans.size())
+                .mapToObj(i -> new Gap(
+                        spans.get(i - 1).archived().until(), spans.get(i).from()))
+                .toList();
     }
 
-    /** Describes the window in whole seconds that lie within it. */
-    public String describe() {
-        return "from " + from().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS) + " to "
-                + until().truncatedTo(ChronoUnit.SECONDS);
+    /** Describes the window, and the gap around a time if there is one, in whole seconds that can be restored. */
+    public String describe(Instant time) {
+        return "from " + seconds(from().plusSeconds(1)) + " to " + seconds(until())
+                + gaps().stream()
+                        .filter(gap -> time.isAfter(gap.since()) && time.isBefore(gap.until()))
+                        .findFirst()
+                        .map(gap -> " (except between " + seconds(gap.since()) + " and "
+                                + seconds(gap.until().plusSeconds(1)) + ", when its primary changed)")
+                        .orElse("");
+    }
+
+    private static Instant seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -7,6 +7,7 @@ import dev.vt.control.compute.exec.InstanceCommands.Input;
 import dev.vt.control.compute.instance.Instance;
 import dev.vt.control.postgres.database.DatabaseKey;
 import dev.vt.control.postgres.database.ImportSource;
+import dev.vt.control.postgres.replication.Replication;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -27,7 +28,19 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
 
     private static final String TASKS = PostgresManifest.script("tasks.sh");
     private static final Duration SHORT = Duration.ofMinutes(2);
+    private static final Duration ASSIGN = Duration.ofSeconds(10);
     private static final int MAX_OUTPUT = 16 << 20;
+
+    private static final String CLOSE = """
+        SELECT format('ALTER DATABASE %I CONNECTION LIMIT 0', datname) FROM pg_database WHERE NOT datistemplate \\gexec
+        -- A session that has just passed the limit is not listed yet.
+        SELECT pg_sleep(1);
+        SELECT pg_terminate_backend(pid, 30000) FROM pg_stat_activity JOIN pg_roles r ON r.oid = usesysid
+          WHERE backend_type = 'client backend' AND NOT rolsuper;
+        """;
+    private static final String OPEN = """
+        SELECT format('ALTER DATABASE %I CONNECTION LIMIT -1', datname) FROM pg_database WHERE datconnlimit = 0 \\gexec
+        """;
 
     public boolean hasData() throws IOException {
         return text(SHORT, Input.NONE, "exists").strip().equals("yes");
@@ -49,8 +62,37 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
         text(LONG, stdin -> stdin.write(scrubSql.getBytes(UTF_8)), "publish");
     }
 
-    /** Creates the missing roles of attachments, drops all others with their sessions, and sets the passwords. */
-    public void syncRoles(List<String> roles, DatabaseKey key) throws IOException {
+    /** Creates the data directory from a dump of another server, which may have an older major version. */
+    public void load(PostgresInstance source) throws IOException {
+        text(
+                LONG,
+                stdin -> {
+                    try (InputStream dump = source.start(LONG, Input.NONE, Map.of(), "dump")) {
+                        dump.transferTo(stdin);
+                    }
+                },
+                "load");
+        text(LONG, Input.NONE, "publish");
+    }
+
+    /**
+     * Gives this member its role, and reports what it is doing.
+     *
+     * @param settings from the primary's report; may be empty
+     */
+    public Report assign(Replication state, DatabaseKey key, String settings) throws IOException {
+        Map<String, String> variables =
+                Map.of("REPLICATION_PASSWORD", key.password(DatabaseKey.REPLICATOR), "SETTINGS", settings);
+        return new Report(read(
+                start(ASSIGN, Input.NONE, variables, "assign", Assignments.format(state, instance.processType()))));
+    }
+
+    /**
+     * Creates the missing roles of attachments, drops all others with their sessions, and sets the passwords.
+     *
+     * @param closed whether to disconnect and refuse all but superusers. A session could override read-only transactions.
+     */
+    public void syncRoles(List<String> roles, DatabaseKey key, boolean closed) throws IOException {
         StringBuilder sql = new StringBuilder("""
             DO $$
             DECLARE
@@ -67,9 +109,13 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
                 PERFORM pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = each;
                 EXECUTE format('REASSIGN OWNED BY %%1$I TO app; DROP OWNED BY %%1$I; DROP ROLE %%1$I', each);
               END LOOP;
+              IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'vt_replicator') THEN
+                CREATE ROLE vt_replicator LOGIN REPLICATION;
+              END IF;
             END $$;
             """.formatted(String.join(",", roles)));
-        Stream.concat(roles.stream(), Stream.of(DatabaseKey.ADMIN))
+        sql.append(closed ? CLOSE : OPEN);
+        Stream.concat(roles.stream(), Stream.of(DatabaseKey.ADMIN, DatabaseKey.REPLICATOR))
                 .forEach(role -> sql.append("ALTER ROLE " + role + " PASSWORD '" + key.password(role) + "';\n"));
         text(SHORT, stdin -> stdin.write(sql.toString().getBytes(UTF_8)), "sql");
     }

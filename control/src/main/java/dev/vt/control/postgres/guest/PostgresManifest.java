@@ -5,49 +5,78 @@ import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.apps.release.ManifestProblems;
 import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.replication.Replication;
 import dev.vt.manifest.Manifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Builds the manifest of the app that runs a database. */
 public final class PostgresManifest {
-    public static final String PROCESS = "postgres";
 
     private PostgresManifest() {}
 
-    /** The images disagree on the data directory, so none of their defaults is used. */
+    /** The manifest has every possible member. They are deployed one at a time, as needed. */
     public static Manifest of(long memoryBytes, long diskBytes) {
-        return ManifestProblems.require(
-                String.format(Locale.ROOT, """
-            schema_version = "v1"
+        return ManifestProblems.require("schema_version = \"v1\"\n"
+                + Replication.MEMBERS.stream()
+                        .map(name -> member(name, memoryBytes, diskBytes))
+                        .collect(Collectors.joining()));
+    }
 
-            [processes.postgres]
+    /** Returns the name of a member's volume in the manifest. */
+    public static String volumeOf(String member) {
+        return member.replace("postgres", "data");
+    }
+
+    /** The images disagree on the data directory, so none of their defaults is used. */
+    private static String member(String name, long memoryBytes, long diskBytes) {
+        return String.format(
+                Locale.ROOT,
+                """
+            [processes.%1$s]
             command = ["sh", "/opt/vt-postgres/start.sh"]
             user = "postgres"
-            vars = { PGDATA = "/var/lib/vt-postgres/data", PGHOST = "/tmp/vt-postgres", PGPORT = "%1$d", MEMORY_MB = "%2$d", DISK_MB = "%3$d" }
-            resources.memory = "%2$dMi"
-            ports = [{ name = "postgres", internal = %1$d }]
-            mounts = [{ volume = "data", path = "/var/lib/vt-postgres" }]
+            resources.memory = "%4$dMi"
+            ports = [{ name = "postgres", internal = %3$d }]
+            mounts = [{ volume = "%2$s", path = "/var/lib/vt-postgres" }]
             stop = { signal = "INT", grace_seconds = 120 }
             deploy = { startup_timeout_seconds = 1800, progress_timeout_seconds = 3600 }
+            health = { type = "command", command = ["sh", "/opt/vt-postgres/start.sh", "health"], timeout_seconds = 10 }
 
-            [processes.postgres.health]
-            type = "command"
-            command = ["sh", "-c", '[ ! -d "$PGDATA" ] || pg_isready -q -U postgres']
-            timeout_seconds = 10
+            [processes.%1$s.vars]
+            PGDATA = "/var/lib/vt-postgres/data"
+            PGHOST = "/tmp/vt-postgres"
+            PGPORT = "%3$d"
+            MEMORY_MB = "%4$d"
+            DISK_MB = "%5$d"
+            LEASE_SECONDS = "%6$d"
 
-            [[processes.postgres.files]]
+            [[processes.%1$s.files]]
             path = "/opt/vt-postgres/start.sh"
             content = '''
-            %4$s'''
+            %7$s'''
+
+            [[processes.%1$s.files]]
+            path = "/opt/vt-postgres/member.sh"
+            content = '''
+            %8$s'''
 
             [[volumes]]
-            name = "data"
-            size = "%3$dMi"
+            name = "%2$s"
+            size = "%5$dMi"
             backup_enabled = false
-            """, Database.PORT, memoryBytes >> 20, diskBytes >> 20, script("start.sh")));
+            """,
+                name,
+                volumeOf(name),
+                Database.PORT,
+                memoryBytes >> 20,
+                diskBytes >> 20,
+                Replication.LEASE.toSeconds(),
+                script("start.sh"),
+                script("member.sh"));
     }
 
     static String script(String name) {

@@ -1,12 +1,18 @@
 package dev.vt.control.postgres.guest;
 
+import dev.vt.control.postgres.replication.MemberReport;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The output of a task: one {@code name value} pair per line. Each accessor checks its value. */
 public final class Report {
@@ -62,5 +68,33 @@ public final class Report {
 
     public boolean readOnly() {
         return values.containsKey("read_only");
+    }
+
+    public MemberReport member() throws IOException {
+        List<String> facts = values.getOrDefault("fact", List.of());
+        return new MemberReport(
+                Assignments.parse(one("assignment", Assignments.PATTERN)),
+                Stream.of(MemberReport.Fact.values())
+                        .filter(fact -> facts.contains(fact.name().toLowerCase(Locale.ROOT)))
+                        .collect(Collectors.toSet()),
+                Duration.ofSeconds(Long.parseLong(one("unchanged_seconds", NUMBER))),
+                Duration.ofSeconds(Long.parseLong(one("peer_silent_seconds", NUMBER))),
+                values.containsKey("lag_bytes") ? Long.valueOf(one("lag_bytes", NUMBER)) : null);
+    }
+
+    /** Returns what {@code ALTER SYSTEM} has stored on a primary, in Base64. */
+    public Optional<String> settings() {
+        return optional("settings", "[A-Za-z0-9+/=]{1,16000}");
+    }
+
+    /** Returns why a standby cannot copy the data. */
+    public Optional<String> error() {
+        return optional("error", "\\P{Cc}{1,500}");
+    }
+
+    private Optional<String> optional(String name, String pattern) {
+        return values.getOrDefault(name, List.of()).stream()
+                .filter(value -> value.matches(pattern))
+                .findFirst();
     }
 }

@@ -3,6 +3,7 @@ package dev.vt.control.postgres.lifecycle;
 import dev.vt.control.postgres.archive.Archive;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.Observation;
 import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.guest.PostgresInstance;
 import java.io.IOException;
@@ -33,11 +34,16 @@ final class BaseBackups {
                 || !backups.store().equals(store.get())) {
             return store.isPresent();
         }
-        return !services.now()
-                .isBefore(backups.bases()
-                        .getLast()
-                        .storedAt()
-                        .plus(services.config().get().postgres().baseBackupEvery()));
+        Observation.Archived archived =
+                services.databases().observation(database.id()).archived();
+        boolean newPrimary = archived != null
+                && archived.timeline().compareTo(backups.bases().getLast().timeline()) > 0;
+        return newPrimary
+                || !services.now()
+                        .isBefore(backups.bases()
+                                .getLast()
+                                .storedAt()
+                                .plus(services.config().get().postgres().baseBackupEvery()));
     }
 
     /** Does nothing while too many others are running. */

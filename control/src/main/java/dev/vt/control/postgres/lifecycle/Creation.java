@@ -48,8 +48,16 @@ public record Creation(
                 guarded);
     }
 
-    /** Returns the id of the new database. */
+    public Creation with(ReleaseImages other) {
+        return new Creation(project, name, other, memoryBytes, diskBytes, origin, guarded);
+    }
+
+    /** Adds a database without a standby, and returns its id. */
     public String addTo(Draft draft, Services services) {
+        return addTo(draft, services, false);
+    }
+
+    public String addTo(Draft draft, Services services, boolean standby) {
         Edit<DatabaseEvent> edit = Database.TYPE
                 .add(draft, DatabaseEvent.CODEC, project.owner(), name)
                 .claimName();
@@ -64,7 +72,7 @@ public record Creation(
         Managed.mark(draft, envId, edit.key());
         services.databases()
                 .putKey(draft, id, DatabaseKey.generate(services.context().random()));
-        Database.Spec spec = new Database.Spec(release.id(), images.app().imageRef(), memoryBytes, diskBytes);
+        Database.Spec spec = new Database.Spec(release.id(), images.app().imageRef(), memoryBytes, diskBytes, standby);
         edit.create(new DatabaseEvent.Created(name, appId, envId, spec, origin, guarded));
         return id;
     }

@@ -22,11 +22,13 @@ public final class DatabaseReconciler implements Reconciler {
 
     private final Services services;
     private final BaseBackups baseBackups;
+    private final Provisioning provisioning;
     private final Lane purges;
     private final Map<String, Worker> workers = new HashMap<>();
     private OptionalLong term = OptionalLong.empty();
 
-    public DatabaseReconciler(Services services) {
+    public DatabaseReconciler(Services services, MajorUpgrade.Handover handover) {
+        this.provisioning = new Provisioning(services, new MajorUpgrade(services, handover));
         this.services = services;
         this.baseBackups = new BaseBackups(services);
         this.purges = new Lane("database-purge", services.context().clock());
@@ -64,7 +66,7 @@ public final class DatabaseReconciler implements Reconciler {
         List<Database> all = services.databases().live();
         workers.keySet().retainAll(all.stream().map(Database::id).collect(Collectors.toSet()));
         all.forEach(database -> workers.computeIfAbsent(
-                        database.id(), _ -> new Worker(services, baseBackups, database, epoch))
+                        database.id(), _ -> new Worker(services, baseBackups, provisioning, database, epoch))
                 .offer(database));
         new Drills(services).schedule(all);
         List<Database> deleted = services.databases().deletedWithBackups();

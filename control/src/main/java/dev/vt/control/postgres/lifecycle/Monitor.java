@@ -7,6 +7,7 @@ import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.postgres.archive.Archive;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.Observation;
+import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.guest.PostgresInstance;
 import dev.vt.control.postgres.guest.Report;
 import dev.vt.kernel.ProblemException;
@@ -15,6 +16,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Observes one running database, keeps its roles current, and stores its WAL. Used by one thread at a time. */
@@ -31,7 +36,11 @@ final class Monitor {
     private final String id;
     private Observation saved;
     private Observation.@Nullable Archived archived;
+    private List<Observation.Archived> earlier;
+    private Observation.@Nullable Standby standby;
     private @Nullable List<String> roles;
+    private @Nullable String closedFor;
+    private @Nullable String rolesOn;
     private @Nullable String walError;
     private Instant nextCut = Instant.MIN;
 
@@ -40,15 +49,27 @@ final class Monitor {
         this.id = id;
         this.saved = services.databases().observation(id);
         this.archived = saved.archived();
+        this.earlier = saved.earlier();
+    }
+
+    /** Sets what the next observation says about the standby. */
+    void standby(Observation.Standby seen) {
+        standby = seen;
     }
 
     /**
      * Runs one pass, and returns whether there is a backlog of WAL.
      *
+     * @param current whether all members match the spec
      * @param urgent whether to store the latest commits now
      * @param baseBackupError why the last base backup failed, if it did
      */
-    boolean poll(Database database, PostgresInstance instance, boolean urgent, @Nullable String baseBackupError)
+    boolean poll(
+            Database database,
+            PostgresInstance instance,
+            boolean current,
+            boolean urgent,
+            @Nullable String baseBackupError)
             throws IOException {
         Report status = instance.status();
         String roleError = syncRoles(database, instance);
@@ -74,30 +95,53 @@ final class Monitor {
                 status.freeBytes(),
                 status.readOnly(),
                 (long) left * PostgresInstance.SEGMENT_BYTES,
-                requireNonNullElse(roles, List.of()));
+                requireNonNullElse(roles, List.of()),
+                closedFor);
         save(
                 new Observation(
                         services.now(),
-                        instance.instance().releaseId(),
+                        current ? database.spec().releaseId() : saved.releaseId(),
                         server,
                         roleError,
                         archived,
-                        walError != null ? walError : baseBackupError),
+                        earlier,
+                        walError != null ? walError : baseBackupError,
+                        standby),
                 urgent);
         return left > 0 && walError == null;
     }
 
     /** Records that the database cannot be queried, or what its creation is doing. */
     void report(String detail) {
-        save(new Observation(services.now(), saved.releaseId(), null, detail, archived, saved.backupError()), false);
+        save(
+                new Observation(
+                        services.now(),
+                        saved.releaseId(),
+                        null,
+                        detail,
+                        archived,
+                        earlier,
+                        saved.backupError(),
+                        standby),
+                false);
     }
 
     /** Returns the error, if any. It must not stop the backup. */
     private @Nullable String syncRoles(Database database, PostgresInstance instance) throws IOException {
         try {
-            if (!database.roles().equals(roles)) {
-                instance.syncRoles(database.roles(), services.databases().key(id));
+            String upgrade = services.databases()
+                    .upgradeOf(id)
+                    .filter(copy -> Database.Run.isRunning(copy.lastImport()))
+                    .map(Database::id)
+                    .orElse(null);
+            if (!database.roles().equals(roles)
+                    || !Objects.equals(upgrade, closedFor)
+                    || !instance.instance().id().equals(rolesOn)) {
+                rolesOn = null;
+                instance.syncRoles(database.roles(), services.databases().key(id), upgrade != null);
                 roles = database.roles();
+                closedFor = upgrade;
+                rolesOn = instance.instance().id();
             }
             return null;
         } catch (CommandFailedException e) {
@@ -119,13 +163,22 @@ final class Monitor {
         boolean newBase = !database.baseBackups().isEmpty()
                 && (last == null
                         || database.baseBackups().getLast().consistentAt().isAfter(last.lastCommitAt()));
-        if (last != null && !newBase && status.lastCommitId() == last.lastCommitId()) {
+        boolean promoted = last != null && !last.timeline().equals(RestoreWindow.timelineOf(status.lastSegment()));
+        if (last != null && !newBase && !promoted && status.lastCommitId() == last.lastCommitId()) {
             archived = last.extendedTo(status.time());
-        } else if (newBase || urgent || !services.now().isBefore(nextCut)) {
+        } else if (newBase || promoted || urgent || !services.now().isBefore(nextCut)) {
             nextCut = services.now().plus(CUT_EVERY);
             String restorePoint = services.context().ids().next("vt");
             Report cut = instance.cut(restorePoint);
             store(archive, instance, cut.pendingSegments());
+            if (promoted) {
+                Set<String> retained = database.baseBackups().stream()
+                        .map(Database.BaseBackup::timeline)
+                        .collect(Collectors.toSet());
+                earlier = Stream.concat(earlier.stream(), Stream.ofNullable(last))
+                        .filter(wal -> retained.contains(wal.timeline()))
+                        .toList();
+            }
             archived = new Observation.Archived(
                     restorePoint, cut.lastSegment(), cut.lastCommitId(), cut.time(), cut.time());
         }
@@ -146,7 +199,8 @@ final class Monitor {
         Observation.Archived wal = observation.archived();
         return Arrays.asList(
                 observation.releaseId(),
-                server == null ? null : List.of(server.readOnly(), server.roles()),
+                server == null ? null : Arrays.asList(server.readOnly(), server.roles(), server.closedFor()),
+                observation.standby() == null ? null : observation.standby().problem(),
                 observation.detail(),
                 wal == null ? null : wal.restorePoint(),
                 observation.backupError());

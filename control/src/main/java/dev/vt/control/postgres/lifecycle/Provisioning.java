@@ -2,10 +2,12 @@ package dev.vt.control.postgres.lifecycle;
 
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.compute.exec.CommandFailedException;
+import dev.vt.control.framework.resource.Edit;
 import dev.vt.control.postgres.archive.Archive;
 import dev.vt.control.postgres.archive.DamagedArchiveException;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.guest.PostgresInstance;
 import dev.vt.kernel.ErrorCode;
@@ -17,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Deploys a new database, and creates or restores its data directory. Thread-safe. */
-record Provisioning(Services services) {
+record Provisioning(Services services, MajorUpgrade upgrades) {
     /** How long a copy waits for its source to store the WAL up to the requested time. */
     private static final Duration MAX_WAIT_FOR_WAL = Duration.ofMinutes(10);
 
@@ -31,6 +33,10 @@ record Provisioning(Services services) {
         try {
             deploy(database);
             PostgresInstance instance = services.connect(database, abandoned);
+            if (database.isUpgrade()) {
+                upgrades.run(database, instance, progress);
+                return;
+            }
             Database.Origin origin = database.origin();
             if (!instance.hasData()) {
                 progress.accept(
@@ -53,7 +59,16 @@ record Provisioning(Services services) {
     }
 
     private void fail(Database database, Exception cause) {
-        services.append(database.id(), Database.Phase.CREATING, new DatabaseEvent.Failed(Services.describe(cause)));
+        services.change(database.id(), (draft, current) -> {
+            if (current.phase() == Database.Phase.CREATING) {
+                Edit<DatabaseEvent> edit = Databases.edit(draft, current);
+                if (Database.Run.isRunning(current.lastImport())) {
+                    edit.append(new DatabaseEvent.ImportChanged(
+                            Database.Run.ended(current.id(), Services.describe(cause), draft.now())));
+                }
+                edit.append(new DatabaseEvent.Failed(Services.describe(cause)));
+            }
+        });
     }
 
     private void deploy(Database database) {
@@ -63,14 +78,7 @@ record Provisioning(Services services) {
                     database.id(),
                     (draft, _) ->
                             services.secrets().confirmNone(draft, apps.envs.require(database.org(), database.envId())));
-            services.change(
-                    database.id(),
-                    (draft, _) -> services.deploy()
-                            .start(
-                                    draft,
-                                    apps.envs.require(database.org(), database.envId()),
-                                    apps.releases.require(
-                                            database.org(), database.spec().releaseId())));
+            new Members(services, database).deploy(database.replication().primary());
         }
     }
 
@@ -84,17 +92,19 @@ record Provisioning(Services services) {
         if (origin.time().isAfter(window.until())) {
             if (services.now().isAfter(database.row().createdAt().plus(MAX_WAIT_FOR_WAL))) {
                 throw unrestorable(source.name() + " has not stored its WAL up to " + origin.time()
-                        + "; it can be restored " + window.describe());
+                        + "; it can be restored " + window.describe(origin.time()));
             }
             throw new IOException("waiting for " + source.name() + " to store its latest WAL");
         }
-        Database.BaseBackup base = window.baseFor(origin.time());
+        RestoreWindow.Span span = window.spanAt(origin.time())
+                .orElseThrow(() -> unrestorable(source.name() + " can be restored " + window.describe(origin.time())));
+        Database.BaseBackup base = span.baseFor(origin.time());
         try (Archive archive = services.archives().open(source)) {
             instance.restore(
                     stdin -> archive.readBaseBackup(base, stdin),
                     stdin -> archive.readSegments(
-                            base.firstSegment(), window.archived().lastSegment(), stdin),
-                    window.targetFor(origin.time()),
+                            base.firstSegment(), span.archived().lastSegment(), stdin),
+                    span.targetFor(origin.time()),
                     services.databases().scrub(database.id()));
         }
     }

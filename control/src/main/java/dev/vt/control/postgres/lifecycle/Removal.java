@@ -10,6 +10,7 @@ import dev.vt.control.postgres.archive.Archive;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.Databases;
+import dev.vt.control.storage.volume.Volume;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.function.BiConsumer;
@@ -20,11 +21,13 @@ record Removal(Services services) {
         AppsDomain apps = services.apps();
         // The volume of a drill or a failed database has no data of its own.
         boolean immediately = database.isDrill() || database.failure() != null;
-        BiConsumer<Draft, Database> releaseVolume = (draft, _) -> services.volumes()
-                .release(draft, apps.envs.find(database.org(), database.envId()).orElseThrow(), immediately);
-        // The first batch detaches the volume, and the second deletes it.
-        services.change(database.id(), releaseVolume);
-        services.change(database.id(), releaseVolume);
+        for (Volume volume : services.volumes().ownedOrAttached(database.envId())) {
+            BiConsumer<Draft, Database> release =
+                    (draft, _) -> services.volumes().release(draft, volume.id(), immediately);
+            // The first batch detaches the volume, and the second deletes it.
+            services.change(database.id(), release);
+            services.change(database.id(), release);
+        }
         services.change(
                 database.id(),
                 (draft, _) -> Envs.delete(

@@ -10,6 +10,7 @@ import dev.vt.control.compute.instance.Instance;
 import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.compute.placement.GroupStatuses;
 import dev.vt.control.deploy.rollout.DeployFeature;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.SystemMutations;
@@ -42,6 +43,7 @@ public record Services(
         AppsDomain apps,
         SecretWriter secrets,
         DeployFeature deploy,
+        Nodes nodes,
         Instances instances,
         GroupStatuses processes,
         InstanceCommands commands,
@@ -77,16 +79,28 @@ public record Services(
         return !problem.code().retryable() && problem.code() != ErrorCode.CONCURRENT_UPDATE;
     }
 
+    /** Returns the ready instance of the primary. */
     public Optional<Instance> readyInstance(Database database) {
-        return instances.live(database.envId()).stream().filter(Instance::ready).findFirst();
+        return readyInstance(database, database.replication().primary());
+    }
+
+    Optional<Instance> readyInstance(Database database, String member) {
+        return instances.live(database.envId()).stream()
+                .filter(instance -> instance.ready() && instance.processType().equals(member))
+                .findFirst();
+    }
+
+    PostgresInstance connect(Database database, BooleanSupplier abandoned) throws IOException {
+        return connect(database, database.replication().primary(), abandoned);
     }
 
     /** @throws IOException with the cause, if no instance is ready */
-    PostgresInstance connect(Database database, BooleanSupplier abandoned) throws IOException {
-        Optional<Instance> ready = readyInstance(database);
+    PostgresInstance connect(Database database, String member, BooleanSupplier abandoned) throws IOException {
+        Optional<Instance> ready = readyInstance(database, member);
         if (ready.isEmpty()) {
             throw new IOException("its instance is not ready"
                     + processes.ofEnv(database.envId()).stream()
+                            .filter(process -> process.key().processType().equals(member))
                             .flatMap(process -> process.detail().stream())
                             .findFirst()
                             .map(detail -> ": " + detail)

@@ -7,6 +7,7 @@ import dev.vt.control.compute.exec.CommandFailedException;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.Databases;
+import dev.vt.control.postgres.database.Observation;
 import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.guest.PostgresInstance;
 import dev.vt.kernel.ProblemException;
@@ -29,17 +30,26 @@ final class Worker {
 
     private final Services services;
     private final BaseBackups baseBackups;
+    private final Provisioning provisioning;
     private final Drills drills;
     private final Monitor monitor;
+    private final StandbyWatch standby;
     private final Lane control;
     private final Lane jobs;
     private final OptionalLong term;
     private volatile Database.Phase phase;
+    private volatile String primary;
     private volatile @Nullable String baseBackupError;
 
-    Worker(Services services, BaseBackups baseBackups, Database database, OptionalLong term) {
+    Worker(
+            Services services,
+            BaseBackups baseBackups,
+            Provisioning provisioning,
+            Database database,
+            OptionalLong term) {
         this.services = services;
         this.baseBackups = baseBackups;
+        this.provisioning = provisioning;
         this.drills = new Drills(services);
         this.monitor = new Monitor(services, database.id());
         this.control = new Lane("database/" + database.id(), services.context().clock());
@@ -47,20 +57,29 @@ final class Worker {
                 new Lane("database-jobs/" + database.id(), services.context().clock());
         this.term = term;
         this.phase = database.phase();
+        this.primary = database.replication().primary();
+        this.standby = new StandbyWatch(services, database.id(), this::hasTermEnded);
     }
 
     void offer(Database database) {
         phase = database.phase();
+        primary = database.replication().primary();
         int version = database.row().resourceVersion();
         control.offer(version, () -> control(services.databases().get(database.id())));
         if (database.phase() == Database.Phase.RUNNING && !database.isDrill()) {
+            standby.offer(database.replication());
             jobs.offer(version, () -> runJob(services.databases().get(database.id())));
         }
     }
 
-    /** Work ends with the leader's term, and when the database is to be deleted. */
+    private boolean hasTermEnded() {
+        return !services.context().leadership().epoch().equals(term);
+    }
+
+    /** Work ends with the leader's term, with a change of the primary, and when the database is to be deleted. */
     private BooleanSupplier abandoned(Database database) {
-        return () -> !services.context().leadership().epoch().equals(term)
+        return () -> hasTermEnded()
+                || !primary.equals(database.replication().primary())
                 || (phase == Database.Phase.DELETING && database.phase() != Database.Phase.DELETING);
     }
 
@@ -80,7 +99,7 @@ final class Worker {
             }
             return switch (database.phase()) {
                 case CREATING -> {
-                    new Provisioning(services).run(database, abandoned(database), monitor::report);
+                    provisioning.run(database, abandoned(database), monitor::report);
                     yield SOON;
                 }
                 case RUNNING -> observe(database);
@@ -100,7 +119,21 @@ final class Worker {
         }
     }
 
+    /** Returns whether the spec is in effect. */
+    private boolean converge(Database database) {
+        Members members = new Members(services, database);
+        try {
+            members.converge();
+            monitor.standby(standby.observe(database.replication()));
+        } catch (ProblemException e) {
+            // The backup must continue.
+            monitor.standby(new Observation.Standby(null, Services.describe(e)));
+        }
+        return members.areCurrent();
+    }
+
     private Duration observe(Database database) throws IOException {
+        boolean current = converge(database);
         PostgresInstance instance = services.connect(database, abandoned(database));
         if (database.isDrill()) {
             instance.status();
@@ -112,8 +145,8 @@ final class Worker {
                 services.databases().window(database).map(RestoreWindow::until).orElse(Instant.MAX);
         boolean awaited = services.databases().restoringFrom(database.id()).stream()
                 .anyMatch(copy -> requireNonNull(copy.origin()).time().isAfter(until));
-        boolean backlog = monitor.poll(database, instance, awaited, baseBackupError);
-        return backlog ? Duration.ZERO : POLL;
+        boolean backlog = monitor.poll(database, instance, current, awaited, baseBackupError);
+        return backlog ? Duration.ZERO : current ? POLL : SOON;
     }
 
     private void detachDeletedEnvs(Database database) {
@@ -136,7 +169,7 @@ final class Worker {
             drills.finish(database, "its copy was deleted");
         } else if (database.backups() != null) {
             try {
-                monitor.poll(database, services.connect(database, abandoned(database)), true, null);
+                monitor.poll(database, services.connect(database, abandoned(database)), false, true, null);
             } catch (IOException e) {
                 // A broken database must be deletable. Its restore window shows what was stored.
                 monitor.report(Services.describe(e));

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,10 @@ final class DeployedVolumes {
         this.appName = appName;
         this.writer = new VolumeWriter(
                 volumes, draft, Objects.requireNonNull(env.row().orgId()), deployed.deployId());
+    }
+
+    void exclude(Set<String> nodeIds) {
+        writer.exclude(nodeIds);
     }
 
     void apply(List<VolumeAction> actions) {

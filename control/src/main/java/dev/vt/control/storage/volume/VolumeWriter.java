@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,13 @@ final class VolumeWriter {
 
     String orgId() {
         return orgId;
+    }
+
+    /** Keeps new volumes off these nodes. Call it before {@link #place}. */
+    void exclude(Set<String> nodeIds) {
+        candidates = volumes.candidates().stream()
+                .filter(node -> !nodeIds.contains(node.nodeId()))
+                .toList();
     }
 
     /** Chooses a home, counting what this draft has already placed. Refuses the draft if no pool fits. */

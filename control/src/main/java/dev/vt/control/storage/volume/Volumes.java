@@ -3,6 +3,7 @@ package dev.vt.control.storage.volume;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.instance.Instances;
@@ -387,24 +388,28 @@ public final class Volumes {
         find(volumeId).filter(volume -> !volume.made()).ifPresent(volume -> free(draft, volume, restoreId));
     }
 
-    /**
-     * Adds the next step towards an environment without volumes to the draft: it stops the processes and detaches their volumes, or else deletes
-     * the volumes.
-     *
-     * @param immediately whether to skip the period in which they can be undeleted
-     */
+    /** Adds the next step towards an environment without volumes. */
     public void release(Draft draft, Env env, boolean immediately) {
-        VolumeWriter writer =
-                new VolumeWriter(this, draft, Objects.requireNonNull(env.row().orgId()), null);
-        ownedOrAttached(env.id()).stream().findFirst().ifPresent(volume -> {
+        ownedOrAttached(env.id()).stream().findFirst().ifPresent(volume -> release(draft, volume.id(), immediately));
+    }
+
+    /**
+     * Adds the next step towards deleting the only volume of a process: it stops the process and detaches the volume, or else deletes the volume.
+     *
+     * @param immediately whether to skip the period in which it can be undeleted
+     */
+    public void release(Draft draft, String volumeId, boolean immediately) {
+        find(volumeId).filter(volume -> !volume.row().deleted()).ifPresent(volume -> {
+            VolumeWriter writer = new VolumeWriter(
+                    this, draft, Objects.requireNonNull(volume.row().orgId()), null);
             Attachment attachment = volume.attachment();
             if (attachment == null) {
                 writer.delete(volume, immediately);
             } else {
                 writer.detach(attachment, volume.definition().homeNodeId(), user(volume.id()), true, true);
             }
+            writer.finish();
         });
-        writer.finish();
     }
 
     /** Frees the volume of a restore, even if its node has reported it available. */
@@ -469,5 +474,27 @@ public final class Volumes {
         return handle.createQuery("SELECT id, created_at FROM volumes WHERE backup_enabled AND deleted_at IS NULL")
                 .map((row, context) -> Map.entry(row.getString("id"), AggregateRow.instant(row, "created_at")))
                 .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+    }
+
+    /** Adds the volumes of a process before its first deploy, on none of the excluded nodes. */
+    public void createApart(Draft draft, Env env, Release release, String process, Set<String> excludedNodes) {
+        EffectiveManifest manifest = release.manifest().effective(env.name());
+        List<VolumeAction> actions = VolumePlanner.plan(
+                        manifest, present(env.id()), new VolumePlanner.Scope(Set.of(process), false, false))
+                .actions();
+        DeployedVolumes added = new DeployedVolumes(
+                this, draft, env, new Deployed(manifest, release.images(), Map.of(), release.id()), appName(env));
+        added.exclude(excludedNodes);
+        added.apply(
+                actions.stream().filter(VolumeAction.Create.class::isInstance).toList());
+    }
+
+    public void grow(Draft draft, Env env, List<Volume> volumes, long sizeBytes) {
+        VolumeWriter writer =
+                new VolumeWriter(this, draft, Objects.requireNonNull(env.row().orgId()), null);
+        volumes.stream()
+                .filter(volume -> volume.definition().sizeBytes() < sizeBytes)
+                .forEach(volume -> writer.grow(volume, sizeBytes));
+        writer.finish();
     }
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The command of a managed PostgreSQL instance. A release contains this file; the leader runs tasks.sh next to it.
+# The command of a managed PostgreSQL instance. A release contains this file and member.sh; the leader runs tasks.sh next to them.
 # PGDATA is a directory on the volume, and PGHOST one on the scratch disk. MEMORY_MB and DISK_MB are the instance's sizes.
 set -eu
 volume=${PGDATA%/*}
@@ -12,6 +12,12 @@ if [ "${1-}" = archive ]; then
     sleep 1
   done
   exit 0
+fi
+
+# The health check. A member that has no primary running is ready for the leader's tasks.
+if [ "${1-}" = health ]; then
+  [ ! -e "$PGHOST/serves" ] || exec pg_isready -q -U postgres
+  exec test -e "$PGHOST/applied"
 fi
 
 umask 077
@@ -30,26 +36,19 @@ min_wal_size = 32MB
 max_wal_size = ${wal_mb}MB
 max_slot_wal_keep_size = ${wal_mb}MB
 include_if_exists = '$PGHOST/disk-full.conf'
+include_if_exists = '$PGHOST/replication.conf'
 CONF
 cat >"$PGHOST/pg_hba.conf" <<HBA
 local all all trust
 local replication postgres trust
+host replication vt_replicator all scram-sha-256
 host all admin samehost scram-sha-256
 host all admin all reject
 host all +app all scram-sha-256
 HBA
+: >"$PGHOST/replication.conf"
 : >"$PGHOST/disk-full.conf"
 
 # Only the leader creates a data directory, so a volume that has lost its content never becomes an empty database.
 [ -d "$PGDATA" ] || echo "waiting for vt to create or restore the data directory"
-until [ -d "$PGDATA" ]; do sleep 1; done
-
-# PostgreSQL exits when it cannot write WAL. The reserve lets it start again, read-only until tasks.sh finds free space.
-if [ "$(df -Pk "$volume" | awk 'NR == 2 { print $4 }')" -lt 32768 ]; then rm -f "$volume/reserve"; fi
-[ -e "$volume/reserve" ] || echo 'default_transaction_read_only = on' >"$PGHOST/disk-full.conf"
-
-# Process ids repeat after a restart, and the volume is never shared.
-rm -f "$PGDATA/postmaster.pid"
-# ALTER SYSTEM cannot override these settings.
-exec postgres -c config_file="$PGHOST/postgresql.conf" -c listen_addresses='*' -c port="$PGPORT" -c restart_after_crash=off \
-  -c track_commit_timestamp=on -c archive_mode=on -c archive_command="sh $0 archive %f"
+exec sh "${0%/*}/member.sh"

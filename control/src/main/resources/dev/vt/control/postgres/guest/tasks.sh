@@ -47,15 +47,30 @@ publish_staging() {
 
 task_exists() { if [ -d "$PGDATA" ]; then echo yes; else echo no; fi; }
 
-task_initialize() {
+create_staging() {
   clear_staging
   # Unlike the locales of libc, the built-in one sorts alike in every image.
   set -- --locale=C.UTF-8
   if initdb --help | grep -q builtin-locale; then set -- --locale=C --locale-provider=builtin --builtin-locale=C.UTF-8; fi
   initdb -D "$staging" -U postgres -A trust -E UTF8 --data-checksums --wal-segsize=4 "$@" >/dev/null
   start_staging
+}
+
+task_initialize() {
+  create_staging
   sql -c 'CREATE ROLE app' -c 'CREATE DATABASE app OWNER app' -c 'CREATE ROLE admin LOGIN IN ROLE app' -c 'ALTER ROLE admin SET role = app'
   publish_staging
+}
+
+task_dump() { pg_dumpall -U postgres; }
+
+# Reads the output of task_dump. An error must not quote a row.
+task_load() {
+  create_staging
+  LC_ALL=C sed '1,/^CREATE ROLE postgres;$/s/^CREATE ROLE postgres;$//' | sql -v VERBOSITY=terse >/dev/null
+  sql -c 'ALTER DATABASE app CONNECTION LIMIT -1'
+  vacuumdb -q -U postgres --all --analyze-only
+  shut_down_staging
 }
 
 # Reads a base backup.
@@ -119,6 +134,7 @@ task_status() {
   # The time is read first: a transaction that ended before it is then not newer than last_commit.
   sql -c "SELECT 'time ' || (extract(epoch FROM clock_timestamp()) * 1e6)::bigint" \
     -c "SELECT 'last_commit ' || xid FROM pg_last_committed_xact()" \
+    -c "SELECT 'last_segment ' || pg_walfile_name(pg_current_wal_lsn())" \
     -c "SELECT 'version ' || split_part(current_setting('server_version'), ' ', 1)"
   task_pending
 }
@@ -179,6 +195,66 @@ task_import() {
     pg_restore -U admin -d app --single-transaction --no-owner --no-acl --no-tablespaces
   : >"$volume/$1"
   as_owner -c ANALYZE
+}
+
+# assign ASSIGNMENT: passes a role to member.sh, and reports what the member is doing. The name of the file holds all of it,
+# so the change is atomic, needs no free space, and a late call of an earlier leader has no effect.
+task_assign() {
+  if [ ! -s "$volume/pgpass" ]; then echo "*:*:*:vt_replicator:$REPLICATION_PASSWORD" >"$volume/pgpass"; fi
+  if [ ! -e "$volume/assignments/$1" ]; then
+    mkdir -p "$volume/assignments"
+    : >"$volume/assignments/$1"
+  fi
+  set -- "$volume"/assignments/*
+  # The previous one remains, so that a concurrent listing cannot miss both.
+  while [ $# -gt 1 ]; do
+    [ $# = 2 ] || rm -f "$1"
+    shift
+  done
+  for _ in 1 2 3 4 5 6 7 8 9 10; do
+    read -r assignment port since <"$PGHOST/applied"
+    [ "$assignment" != "${1##*/}" ] || break
+    sleep 0.2
+  done
+  IFS=, read -r _ role epoch stage _ <<FIELDS
+$assignment
+FIELDS
+  contact=$since
+  [ ! -e "$PGHOST/contact.$epoch" ] || read -r contact <"$PGHOST/contact.$epoch"
+  IFS=. read -r now _ </proc/uptime
+  printf '%s\n' "assignment $assignment" "unchanged_seconds $((now - since))" "peer_silent_seconds $((now - contact))"
+  [ ! -e "$PGHOST/contact.$epoch" ] || echo 'fact contacted'
+  [ ! -e "$PGHOST/error" ] || echo "error $(cat "$PGHOST/error")"
+  case $port in
+    none) echo 'fact stopped' ;;
+    "$PGPORT") [ "$role" = candidate ] || report_primary ;;
+    *) report_standby ;;
+  esac
+}
+
+report_standby() {
+  echo 'fact following'
+  # What ALTER SYSTEM changes is not in the WAL.
+  [ -n "${SETTINGS-}" ] && [ "$SETTINGS" != "$(base64 -w 0 "$PGDATA/postgresql.auto.conf")" ] || return 0
+  echo "$SETTINGS" | base64 -d >"$volume/settings.new"
+  sync "$volume/settings.new"
+  mv "$volume/settings.new" "$PGDATA/postgresql.auto.conf"
+}
+
+# Also maintains the slot that retains WAL for the standby of this epoch.
+report_primary() {
+  if grep -qsxF "$assignment" "$PGHOST/synced"; then echo 'fact synced'; fi
+  echo "settings $(base64 -w 0 "$PGDATA/postgresql.auto.conf")"
+  sql 2>/dev/null <<SQL || true
+SELECT 'fact serving';
+SELECT 'lag_bytes ' || greatest(0, pg_current_wal_flush_lsn() - flush_lsn) FROM pg_stat_replication
+  WHERE application_name = 'standby_$epoch' AND state = 'streaming' LIMIT 1;
+SELECT 'fact slot_lost' FROM pg_replication_slots WHERE slot_name = 'standby_$epoch' AND wal_status = 'lost';
+SELECT CASE WHEN active THEN pg_terminate_backend(active_pid)::text ELSE pg_drop_replication_slot(slot_name)::text END, E'\nfact old_slot'
+  FROM pg_replication_slots WHERE slot_name ~ '^standby_[0-9]+$' AND substring(slot_name FROM '[0-9]+')::numeric < $epoch;
+SELECT pg_create_physical_replication_slot('standby_$epoch', true)
+  WHERE '$stage' <> 'single' AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'standby_$epoch');
+SQL
 }
 
 task=$1

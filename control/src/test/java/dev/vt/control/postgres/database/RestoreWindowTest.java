@@ -15,11 +15,13 @@ class RestoreWindowTest {
     }
 
     private static Database.BaseBackup base(long second) {
-        return new Database.BaseBackup("base_" + second, 1, "", at(second), at(second));
+        return new Database.BaseBackup("base_" + second, 1, "00000001", at(second), at(second));
     }
 
-    private static Optional<RestoreWindow> window(long lastCommit, long until) {
-        return RestoreWindow.of(BASES, new Observation.Archived("point", "", 1, at(lastCommit), at(until)));
+    private static Optional<RestoreWindow.Span> window(long lastCommit, long until) {
+        return RestoreWindow.of(
+                        BASES, List.of(new Observation.Archived("point", "00000001", 1, at(lastCommit), at(until))))
+                .flatMap(window -> window.spanAt(at(until)));
     }
 
     @Test
@@ -31,7 +33,7 @@ class RestoreWindowTest {
 
     @Test
     void aTimeWithoutALaterCommitIsRestoredByTheRestorePoint() {
-        RestoreWindow window = window(25, 40).orElseThrow();
+        RestoreWindow.Span window = window(25, 40).orElseThrow();
 
         assertThat(window.targetFor(at(24))).isEqualTo("recovery_target_time=1970-01-01 00:00:24.000000+00");
         assertThat(window.targetFor(at(25))).isEqualTo("recovery_target_name=point");
@@ -42,5 +44,22 @@ class RestoreWindowTest {
         assertThat(RestoreWindow.retained(BASES, at(5))).isEqualTo(BASES);
         assertThat(RestoreWindow.retained(BASES, at(25))).containsExactly(base(20), base(30));
         assertThat(RestoreWindow.retained(BASES, at(99))).containsExactly(base(30));
+    }
+
+    @Test
+    void aNewPrimaryLeavesAGapUntilItsFirstBaseBackup() {
+        List<Observation.Archived> wal = List.of(
+                new Observation.Archived("old", "00000001", 1, at(20), at(25)),
+                new Observation.Archived("new", "00000002", 2, at(60), at(70)));
+        assertThat(RestoreWindow.of(List.of(base(10)), wal).orElseThrow().until())
+                .isEqualTo(at(25));
+
+        Database.BaseBackup promoted = new Database.BaseBackup("base_50", 1, "00000002", at(50), at(50));
+        RestoreWindow window =
+                RestoreWindow.of(List.of(base(10), promoted), wal).orElseThrow();
+        assertThat(window.spanAt(at(25)).orElseThrow().targetFor(at(25))).endsWith("=old");
+        assertThat(window.spanAt(at(26))).isEmpty();
+        assertThat(window.spanAt(at(50)).orElseThrow().baseFor(at(50))).isEqualTo(promoted);
+        assertThat(window.describe(at(26))).contains("except between 1970-01-01T00:00:25Z and 1970-01-01T00:00:51Z");
     }
 }
