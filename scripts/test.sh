@@ -148,6 +148,12 @@ stage_routes() {
   e2e/routes.sh
 }
 
+stage_sleep() {
+  need_packages browser
+  build_all
+  e2e/sleep.sh
+}
+
 stage_stacks() {
   need_packages stock compose
   build_all

@@ -124,6 +124,7 @@ components:
         detail: { $ref: "#/components/schemas/NullableText" }
         boot_id: { $ref: "#/components/schemas/NullableText" }
         restart_count: { type: integer, minimum: 0 }
+        sleep: { $ref: "#/components/schemas/InstanceSleep" }
         exit_code: { type: [integer, "null"] }
         desired:
           type: object
@@ -142,6 +143,32 @@ components:
         conditions:
           type: array
           items: { $ref: "#/components/schemas/Condition" }
+    InstanceSleep:
+      type: object
+      description: Present while an instance with `sleep_after` is ready. It comes from the node's latest heartbeat, and changes without events.
+      required: [state, after_seconds, wakes]
+      properties:
+        state: { enum: [awake, sleeping, waking] }
+        since: { type: string, format: date-time, description: Absent until the instance first sleeps. }
+        after_seconds: { type: integer, minimum: 1 }
+        reason:
+          description: What keeps it awake; `sleep_pool_full` keeps it asleep.
+          enum: [connection, session, keep_awake_file, cpu, network, guest_unresponsive, suspend_failed, sleep_pool_full]
+        wakes: { type: integer, minimum: 0 }
+        last_wake:
+          type: object
+          required: [cause, at, duration_ms, cold]
+          properties:
+            cause:
+              type: object
+              required: [source]
+              properties:
+                source: { enum: [edge, instance, session] }
+                address: { type: string, description: The overlay address of the edge or instance. }
+                port: { type: integer, description: The port that it connected to. }
+            at: { type: string, format: date-time }
+            duration_ms: { type: integer }
+            cold: { type: boolean, description: Whether the process was started again instead of resumed. }
     Process:
       type: object
       description: A process type of an environment.
@@ -158,6 +185,7 @@ components:
         wanted: { type: integer, minimum: 0 }
         ready: { type: integer, minimum: 0, description: "Ready instances of the desired release. An instance that has exited is not ready." }
         unknown: { type: integer, minimum: 0, description: "Instances that were ready when their node stopped reporting. They do not count as ready." }
+        sleeping: { type: integer, minimum: 1, description: "Instances that are asleep, which count as ready. Absent if there are none." }
         completed: { type: integer, minimum: 0, description: Exited with code 0 and not restarted by the restart policy. }
         failure:
           type: object

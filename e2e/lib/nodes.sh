@@ -103,7 +103,8 @@ start_server() {
   role server 1 server run --data-dir "$home/server" --listen '[::]:8440' --grpc-listen '[fd99::1]:8441' "${server_flags[@]}"
 }
 start_agent() {
-  role "agent-$1" "$1" agent run --data-dir "$home/agent-$1" --run-dir "$run/$1" --kernel-bundle "$(readlink -f $bundle_link)" \
+  VT_JAVA_OPTIONS=${agent_java_options-${VT_JAVA_OPTIONS-}} \
+    role "agent-$1" "$1" agent run --data-dir "$home/agent-$1" --run-dir "$run/$1" --kernel-bundle "$(readlink -f $bundle_link)" \
     --server '[fd99::1]:8441' --allow-emulation --overlay-device "vtw$tag$1" "${agent_flags[@]}"
 }
 start_edge() {
@@ -151,5 +152,5 @@ join_machines() {
       --token-file "$home/token" --name "edge-$n" "${addresses[@]}" >&2
     start_edge "$n"
   done
-  expect_within 600 online ${#nodes[@]}
+  expect_within 600 online "${nodes_online:-${#nodes[@]}}"
 }

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "ack.h"
+#include "activity.h"
 #include "clock.h"
 #include "container.h"
 #include "exec.h"
@@ -549,6 +550,8 @@ static void on_message(const struct json *message) {
         acknowledge(message, sent, sent ? "" : "signal_not_sent", "");
     } else if (strcmp(type, "listener") == 0) {
         on_listener(message);
+    } else if (strcmp(type, "activity") == 0) {
+        acknowledge(message, true, activity_now(), "");
     } else if (strcmp(type, "fs_freeze") == 0) {
         on_freeze(message, true);
     } else if (strcmp(type, "fs_thaw") == 0) {

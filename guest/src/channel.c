@@ -74,6 +74,15 @@ static void stream_drop(struct stream *stream) {
     free(stream);
 }
 
+bool channel_has_host_stream(void) {
+    for (const struct stream *s = channel.streams; s != NULL; s = s->next) {
+        if (s->id % 2 == 0 && !s->end_sent) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void streams_drop_all(const char *code) {
     while (channel.streams != NULL) {
         struct stream *s = channel.streams;

@@ -64,6 +64,8 @@ void channel_attach(int fd, const struct channel_handler *handler);
 bool channel_is_open(void);
 // Whether everything handed over so far is with the transport.
 bool channel_is_flushed(void);
+// Whether a stream that the host opened is in progress: an exec session or a forwarded connection.
+bool channel_has_host_stream(void);
 // Sends one JSON document on stream 0; false if the channel is not open.
 bool channel_send(const struct buf *json);
 

@@ -5,6 +5,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include "activity.h"
 #include "check.h"
 #include "listeners.h"
 #include "loop.h"
@@ -117,6 +118,10 @@ static void listeners_are_read_from_the_kernels_tables(void) {
     CHECK(listener_parse("  12: 0000000000000000FFFF0000020011AC:0050 00000000000000000000000000000000:0000 0A 0", &found));
     CHECK(listener_ipv4(&found, &ipv4) && ipv4 == 0xac110002);
     CHECK(!listener_parse("   1: 0100007F:1F90 0100007F:C350 01 0", &found));
+    uint16_t local_port;
+    CHECK(activity_parse_connection("   1: 000000FD01:1F90 000000FD02:C350 01 0", &local_port) && local_port == 8080);
+    CHECK(!activity_parse_connection("   1: 000000FD01:1F90 000000FD02:C350 06 0", &local_port));
+    CHECK(!activity_parse_connection("   1: 000000FD01:1F90 000000FD01:C350 01 0", &local_port));
 }
 
 int main(void) {

@@ -8,6 +8,8 @@ export interface EnvProps {
 /** Edges report on routes without events. */
 const ENDPOINT_POLL_MS = 5000;
 const MAX_DEPLOYS = 200;
+/** Instances sleep and wake without events. */
+const SLEEP_POLL_MS = 10_000;
 const MAX_RELEASES = 1000;
 
 export function envPath({ org, env }: EnvContext) {
@@ -20,7 +22,7 @@ export function guarded({ env }: EnvContext, otherwise: Requirement = 'developer
 }
 
 export function useStatus(context: EnvContext) {
-  return useGet('/v1/orgs/{org_id}/envs/{env_id}/status', envPath(context));
+  return useGet('/v1/orgs/{org_id}/envs/{env_id}/status', envPath(context), { poll: SLEEP_POLL_MS });
 }
 
 /** Reads the names of the process types, with the likeliest choice first: `web`, then others that are not scheduled. */
@@ -39,6 +41,7 @@ export function useEndpoints(context: EnvContext, poll = ENDPOINT_POLL_MS) {
 export function useInstances(context: EnvContext) {
   const { data, error } = useList('/v1/orgs/{org_id}/envs/{env_id}/instances', envPath(context), {
     query: { order: 'desc' },
+    poll: SLEEP_POLL_MS,
   });
   return { data: data?.filter(({ status, desired }) => status !== 'stopped' || desired.state === 'running'), error };
 }

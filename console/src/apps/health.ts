@@ -9,6 +9,7 @@ type Counts = Pick<
   | 'ready'
   | 'unknown'
   | 'completed'
+  | 'sleeping'
   | 'old'
   | 'starting'
   | 'blocked'
@@ -39,6 +40,7 @@ export function processHealth(process: Counts): Health {
   if (!isConverged(process)) return { label: 'Progressing', tone: 'info' };
   if (process.schedule) return { label: 'Scheduled', tone: 'neutral' };
   if (process.wanted === 0) return { label: 'Stopped', tone: 'neutral' };
+  if (process.sleeping === process.ready) return { label: 'Sleeping', tone: 'neutral' };
   return process.ready > 0 ? { label: 'Running', tone: 'good' } : { label: 'Completed', tone: 'neutral' };
 }
 

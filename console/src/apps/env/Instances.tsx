@@ -3,6 +3,7 @@ import { ExplainInstance } from '../../cluster/placement/Explanation';
 import { Action, Button, Empty, formatBytes, Section, shortId, Table, Time } from '../../ui';
 import { guarded, useInstances, type EnvProps } from '../context';
 import { ReleaseLink, State } from '../parts';
+import { SleepState } from './SleepState';
 
 export function Instances({ context }: EnvProps) {
   return (
@@ -24,7 +25,7 @@ export function Instances({ context }: EnvProps) {
           },
           {
             header: 'Status',
-            cell: (instance) => <State value={instance.status} of={instance} />,
+            cell: (instance) => instance.sleep ? <SleepState sleep={instance.sleep} /> : <State value={instance.status} of={instance} />,
             sort: ({ status }) => status,
           },
           { header: 'Release', cell: (instance) => <ReleaseLink context={context} id={instance.release_id} /> },

@@ -14,6 +14,7 @@ import dev.vt.scheduler.view.NodeHealth;
 import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.PlacementRules;
+import dev.vt.scheduler.view.PooledMemory;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.RestartPolicy;
 import dev.vt.scheduler.view.RolloutRules;
@@ -134,7 +135,8 @@ public final class SchedulerBench {
                     instancesEach,
                     0,
                     new FreeAddresses(
-                            "fd00:1:2:0:100::/80", List.of(new FreeAddresses.Range(1 + i * 1_000L, 1L << 40)))));
+                            "fd00:1:2:0:100::/80", List.of(new FreeAddresses.Range(1 + i * 1_000L, 1L << 40))),
+                    PooledMemory.UNSHARED));
         }
         return nodes;
     }

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *     connections
  * @param mounts if not empty, the process has at most one replica, which is replaced in place
  * @param pullAlways whether {@code image.pull_policy} is {@code always}
+ * @param sleepAfterSeconds the idle time after which an instance sleeps; 0 if it never does
  * @param settings the same values by schema key, for the hash and for differences
  */
 public record ProcessSpec(
@@ -68,6 +69,7 @@ public record ProcessSpec(
         Placement placement,
         Rollout deploy,
         boolean pullAlways,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) int sleepAfterSeconds,
         @JsonIgnore ProcessSettings settings) {
     private static final int DEFAULT_SCHEDULE_TIMEOUT_SECONDS = 3600;
 
@@ -268,6 +270,7 @@ public record ProcessSpec(
                 Json.convert(process.path("placement"), Placement.class),
                 Json.convert(rollout, Rollout.class),
                 document.path("image").path("pull_policy").asText().equals("always"),
+                process.path("sleep_after").asInt(),
                 new ProcessSettings(resolved));
     }
 

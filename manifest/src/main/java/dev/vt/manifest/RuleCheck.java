@@ -49,6 +49,7 @@ final class RuleCheck {
         rules.rollout(rules.root.sub("deploy"), rules.root.sub("deploy"));
         rules.volumes();
         rules.processes.forEach((name, process) -> rules.process(new Fields(process)));
+        rules.processes.values().forEach(process -> rules.sleep(new Fields(process)));
         new TaskRules(rules.root, rules.processes, findings).check();
         new DependencyRules(rules.processes, findings).check();
         new RouteRules(rules.root, rules.processes, findings).check();
@@ -341,5 +342,15 @@ final class RuleCheck {
                                                     "contains " + secret
                                                             + "; manifests are stored permanently, so use vt secrets set and secrets.files instead")));
         }
+    }
+
+    private void sleep(Fields process) {
+        process.whole("sleep_after")
+                .filter(after -> after.value() > 0 && process.elements("ports").isEmpty())
+                .ifPresent(
+                        after -> findings.add(
+                                E_VALUE,
+                                after.at(),
+                                "only a connection wakes an instance, but this process has no port; add ports = [{ name = \"http\", internal = 8080 }] or remove sleep_after"));
     }
 }

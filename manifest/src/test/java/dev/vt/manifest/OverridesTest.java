@@ -50,6 +50,7 @@ class OverridesTest {
                         "resources",
                         "scaling",
                         "placement",
+                        "sleep_after",
                         "deploy",
                         "health"));
     }

@@ -96,4 +96,20 @@ class ProcessKeysTest {
                 .extracting(EffectiveManifest.RouteSpec::pathPrefix)
                 .containsExactly(null, "/api");
     }
+
+    @Test
+    void sleepAfterIsADurationThatAnEnvironmentCanTurnOff() {
+        Manifest manifest = Fixtures.valid(WEB + """
+                sleep_after = "5m"
+                [environments.prod.processes.web]
+                sleep_after = 0
+                """);
+
+        assertThat(Stream.of("staging", "prod")
+                        .map(env -> manifest.effective(env)
+                                .process("web")
+                                .orElseThrow()
+                                .sleepAfterSeconds()))
+                .containsExactly(300, 0);
+    }
 }

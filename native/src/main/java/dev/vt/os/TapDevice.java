@@ -24,6 +24,7 @@ public final class TapDevice implements AutoCloseable {
     private static final int IFNAMSIZ = 16;
 
     private static final int IFREQ_BYTES = 40;
+    private static final int VIRTIO_HEADER_BYTES = 10;
 
     private final Libc libc = new Libc();
     private final int fd;
@@ -72,6 +73,27 @@ public final class TapDevice implements AutoCloseable {
      */
     public static TapDevice unconnected() throws ErrnoException {
         return new TapDevice("vtidle%d", false);
+    }
+
+    /** Creates a tap that is down and is deleted, with its routes, when it is closed. Needs CAP_NET_ADMIN. */
+    public static TapDevice temporary(String name) throws ErrnoException {
+        return new TapDevice(name, false);
+    }
+
+    /** Makes the poller report when {@link #read} has a frame. */
+    public void register(Poller poller, int token) throws ErrnoException {
+        poller.add(fd, Poller.READ, token);
+    }
+
+    /** Returns the next Ethernet frame without its virtio header. Blocks the platform thread until there is one. */
+    public byte[] read(NativeBuffer buffer) throws ErrnoException {
+        int length = (int) libc.read(fd, buffer.address(0, buffer.size()), buffer.size());
+        if (length < 0) {
+            throw new ErrnoException("read", -length, "tap");
+        }
+        byte[] frame = new byte[Math.clamp(length, VIRTIO_HEADER_BYTES, buffer.size()) - VIRTIO_HEADER_BYTES];
+        buffer.bytes().get(VIRTIO_HEADER_BYTES, frame);
+        return frame;
     }
 
     /** For calls of this package; valid until {@link #close}. */

@@ -23,6 +23,8 @@ public enum Capability {
     FULL_SNAPSHOT,
     /** {@link VmDriver#snapshot} of the disks alone. */
     DISK_SNAPSHOT,
+    /** {@link VmDriver#suspend} and {@link VmDriver#wake}. */
+    SUSPEND,
     /** {@link VmDriver#clone(String, VmSpec)}. */
     CLONE,
     /** {@link VmDriver#growDisk}. */

@@ -2,6 +2,8 @@ package dev.vt.runtime;
 
 import dev.vt.runtime.host.ProcessIdentity;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -196,6 +198,26 @@ public interface VmDriver extends AutoCloseable {
      */
     default void restore(VmSnapshot snapshot, VmSpec spec) {
         throw unsupported(Capability.FULL_SNAPSHOT);
+    }
+
+    /**
+     * running → paused: writes the VM's spec, memory and device state, but not its disks. The caller then destroys the VM, or
+     * resumes it and discards the state.
+     *
+     * @throws IOException also if {@code state} throws, which is how a caller cancels; the VM can be resumed
+     */
+    default void suspend(String vmId, OutputStream state) throws IOException, InterruptedException {
+        throw unsupported(Capability.SUSPEND);
+    }
+
+    /**
+     * absent → paused, from the output of {@link #suspend}. The guest keeps its identity. Its disks must be unchanged, and its tap
+     * must exist. Reads {@code state} to its end.
+     *
+     * @throws IOException also if the VMM has changed since; the VM is absent
+     */
+    default void wake(String vmId, InputStream state) throws IOException, InterruptedException {
+        throw unsupported(Capability.SUSPEND);
     }
 
     /**

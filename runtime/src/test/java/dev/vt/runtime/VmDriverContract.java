@@ -16,7 +16,10 @@ import dev.vt.runtime.channel.LogRecord;
 import dev.vt.runtime.channel.RestoredIdentity;
 import dev.vt.runtime.channel.SecretsUnavailableException;
 import dev.vt.runtime.host.DiskCopy;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -383,6 +386,30 @@ public abstract class VmDriverContract {
                 .isInstanceOfSatisfying(
                         VmDriverException.class, e -> assertThat(e.kind()).isEqualTo(Kind.UNSUPPORTED));
         return true;
+    }
+
+    @Test
+    void aSuspendedVmWakesWithItsIdentityAndACancelledSuspendResumes(@TempDir Path directory) throws Exception {
+        ByteArrayOutputStream state = new ByteArrayOutputStream();
+        if (!driver.selfTest().can(Capability.SUSPEND)) {
+            assertThatThrownBy(() -> driver.suspend(id, state)).hasMessageContaining("does not support suspend");
+            return;
+        }
+        driver.create(withDisk(id, "boot_1", disk(directory.resolve("disk"), "written")));
+        driver.start(id);
+        hello("boot_1", BOOT).close();
+        OutputStream cancelled = OutputStream.nullOutputStream();
+        cancelled.close();
+        assertThatThrownBy(() -> driver.suspend(id, cancelled)).isInstanceOf(IOException.class);
+        driver.resume(id);
+
+        driver.suspend(id, state);
+        driver.destroy(id);
+        driver.wake(id, new ByteArrayInputStream(state.toByteArray()));
+
+        assertThat(driver.state(id).phase()).isEqualTo(Phase.PAUSED);
+        driver.resume(id);
+        hello("boot_1", BOOT).close();
     }
 
     /** A restored VM has the memory and disks of the original, but not its identity. */

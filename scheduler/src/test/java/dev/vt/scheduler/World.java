@@ -16,6 +16,7 @@ import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.OrgView;
 import dev.vt.scheduler.view.PlacementRules;
+import dev.vt.scheduler.view.PooledMemory;
 import dev.vt.scheduler.view.Reasons;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.RespreadView;
@@ -358,7 +359,8 @@ final class World {
                     used(node.id),
                     count,
                     node.bootFailures,
-                    free(block, node.addresses)));
+                    free(block, node.addresses),
+                    PooledMemory.UNSHARED));
         }
         return views;
     }

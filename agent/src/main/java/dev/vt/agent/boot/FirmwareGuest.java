@@ -8,6 +8,7 @@ import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.ChannelException.Kind;
 import dev.vt.runtime.channel.ExecRequest;
 import dev.vt.runtime.channel.ExecSession;
+import dev.vt.runtime.channel.GuestActivity;
 import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.channel.GuestConfig;
 import dev.vt.runtime.channel.GuestEvents;
@@ -186,6 +187,14 @@ final class FirmwareGuest implements GuestChannel {
 
     @Override
     public void syncClock() {}
+
+    @Override
+    public void correctClock() {}
+
+    @Override
+    public GuestActivity activity(Duration timeout) {
+        return GuestActivity.UNKNOWN;
+    }
 
     @Override
     public void thaw(String fsUuid) {}

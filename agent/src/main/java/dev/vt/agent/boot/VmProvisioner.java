@@ -39,7 +39,7 @@ public final class VmProvisioner {
     }
 
     /** Reserves memory for the guest and the VMM, evicting standby VMs if necessary. */
-    void takeMemory() {
+    public void takeMemory() {
         long bytes = driver.selfTest().hostBytes(spec.resources().memoryBytes());
         String id = spec.instanceId();
         if (!host.memory().take(id, bytes)

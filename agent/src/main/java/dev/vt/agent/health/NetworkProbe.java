@@ -19,6 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -37,7 +41,7 @@ public final class NetworkProbe implements NodeServices.Probe {
 
     private final boolean overlay;
 
-    /** @param overlay whether instances have an overlay address; if not, the probe connects through the guest's init */
+    /** @param overlay whether to connect to the instance's overlay address; if not, the probe connects through the guest's init */
     public NetworkProbe(boolean overlay) {
         this.overlay = overlay;
     }
@@ -68,10 +72,19 @@ public final class NetworkProbe implements NodeServices.Probe {
     private static Optional<String> throughGuest(
             GuestChannel channel, WorkloadSpec spec, WorkloadSpec.Health health, Duration timeout) {
         try (ByteChannelPair connection = channel.openForward(health.port(), timeout)) {
-            return ask(connection.input(), connection.output(), spec, health);
+            FutureTask<Optional<String>> answer =
+                    new FutureTask<>(() -> ask(connection.input(), connection.output(), spec, health));
+            Thread.startVirtualThread(answer);
+            try {
+                return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            } finally {
+                answer.cancel(true);
+            }
+        } catch (TimeoutException e) {
+            return Optional.of("timeout");
         } catch (ChannelException e) {
             return Optional.of(e.detail().equals("timeout") ? "timeout" : "refused");
-        } catch (IOException e) {
+        } catch (IOException | ExecutionException e) {
             return Optional.of("refused");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -5,8 +5,10 @@ import dev.vt.agent.boot.BootDeadlines;
 import dev.vt.agent.boot.BootJob;
 import dev.vt.agent.boot.BootOutcome;
 import dev.vt.agent.boot.BootOutcome.PlatformFailure;
+import dev.vt.agent.boot.VmProvisioner;
 import dev.vt.agent.log.LogOrigin;
 import dev.vt.api.node.RunOnce;
+import dev.vt.api.node.SleepStatus;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.GuestChannel;
@@ -40,6 +42,7 @@ final class BootLifecycle {
     private @Nullable BootJob job;
     private Instant startedBy = Instant.MAX;
     private @Nullable Instant vmExitedAt;
+    private int watches;
 
     BootLifecycle(
             NodeServices node,
@@ -115,8 +118,10 @@ final class BootLifecycle {
         }
         int number = last == null ? 1 : last.number() + 1;
         BootRecord boot = BootRecord.create(node.ids().next("boot"), number, node.hostBootId(), now().toEpochMilli());
-        RestartHistory history =
-                last == null ? known.history() : known.history().restarted();
+        RestartHistory history = last == null || known.isDormant()
+                ? known.history()
+                : known.history().restarted();
+        watches++;
         vmExitedAt = null;
         health.end();
         state.save(known.withBoot(boot).withHistory(history).withPhase(Phase.PREPARING));
@@ -131,7 +136,7 @@ final class BootLifecycle {
         log.info("instance adopted instance={} boot={} phase={}", id, boot.bootId(), known.phase());
         long bytes = driver().selfTest().hostBytes(known.workload().resources().memoryBytes());
         node.host().memory().reserveUnchecked(id, bytes);
-        watch(boot.bootId());
+        watch();
         if (!known.phase().isPaused()) {
             link.reopenNow(now());
         }
@@ -178,7 +183,7 @@ final class BootLifecycle {
         if (by == job) {
             job = null;
             startedBy = now().plus(deadlines().started(state.record().workload()));
-            watch(by.bootId());
+            watch();
         } else if (link.isReopenedBy(by)) {
             log.info("channel reopened instance={} boot={}", id, by.bootId());
         } else {
@@ -217,9 +222,8 @@ final class BootLifecycle {
         }
     }
 
-    void onVmExited(String bootId) {
-        BootRecord boot = state.record().boot();
-        if (boot != null && boot.bootId().equals(bootId) && vmExitedAt == null) {
+    void onVmExited(int watch) {
+        if (watch == watches && vmExitedAt == null) {
             vmExitedAt = now();
         }
     }
@@ -266,6 +270,10 @@ final class BootLifecycle {
         BootRecord boot = known.requireBoot();
         BootOutcome outcome = boot.end(driver().outOfMemory(id));
         cleanUp();
+        if (known.wantsToRun() && known.sleepState() == SleepStatus.State.SLEEPING) {
+            state.save(known.withPhase(Phase.SLEEPING));
+            return;
+        }
         boolean asked = !known.wantsToRun() && boot.outcome() == null;
         LogOrigin origin = LogOrigin.of(known.workload(), node.nodeId());
         node.logs().system(origin, boot.bootId(), asked ? "stopped" : outcome.describe());
@@ -310,6 +318,7 @@ final class BootLifecycle {
     }
 
     void cleanUp() {
+        watches++;
         link.end();
         health.end();
         temporaryPause.forget();
@@ -321,7 +330,27 @@ final class BootLifecycle {
         }
     }
 
-    private void watch(String bootId) {
+    /** Removes a VM whose state has been saved. Its disks and its tap remain. */
+    void removeSuspended() {
+        watches++;
+        health.end();
+        driver().destroy(id);
+        node.host().memory().release(id);
+    }
+
+    /** Reserves the host's memory for a VM that is about to wake. */
+    void takeMemory() {
+        InstanceRecord known = state.record();
+        new VmProvisioner(
+                        node.host(),
+                        known.workload(),
+                        driver(),
+                        known.requireBoot().bootId())
+                .takeMemory();
+    }
+
+    private void watch() {
+        int watch = ++watches;
         Thread.ofVirtual().name("watch/" + id).start(() -> {
             try {
                 while (!driver().awaitExit(id, Duration.ofMinutes(1))) {
@@ -329,7 +358,7 @@ final class BootLifecycle {
                         return;
                     }
                 }
-                mailbox.put(new InstanceMessage.VmExited(bootId));
+                mailbox.put(new InstanceMessage.VmExited(watch));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -26,7 +26,7 @@ final class HealthChecks {
     /** A declared port is reported as closed only after this time, so that an ordinary start reports nothing. */
     private static final int PORT_GRACE_S = 5;
 
-    private final NodeServices.Probe probe;
+    private final NodeServices node;
     private final Mailbox<InstanceMessage> mailbox;
     /** Null while no workload is running. */
     private @Nullable HealthTracker tracker;
@@ -35,8 +35,8 @@ final class HealthChecks {
     private Instant nextProbe = Instant.MAX;
     private boolean probing;
 
-    HealthChecks(NodeServices.Probe probe, Mailbox<InstanceMessage> mailbox) {
-        this.probe = probe;
+    HealthChecks(NodeServices node, Mailbox<InstanceMessage> mailbox) {
+        this.node = node;
         this.mailbox = mailbox;
     }
 
@@ -50,6 +50,10 @@ final class HealthChecks {
 
     void end() {
         tracker = null;
+    }
+
+    boolean isProbing() {
+        return probing;
     }
 
     /** Schedules an immediate probe after the VM was paused. */
@@ -88,10 +92,13 @@ final class HealthChecks {
 
     /** Returns when {@link #probeIfDue} next has work. */
     Instant nextProbe(InstanceRecord known) {
-        if (probing || checks(known).isEmpty()) {
+        boolean resuming = known.isDormant() && known.phase() == Phase.READY;
+        if (probing || resuming || checks(known).isEmpty()) {
             return Instant.MAX;
         }
-        Instant earliest = known.workload().health() == null ? afterStart(known, READY_UNCHECKED) : nextProbe;
+        Instant earliest = known.workload().health() == null && !known.isDormant()
+                ? afterStart(known, READY_UNCHECKED)
+                : nextProbe;
         return earliest.isAfter(nextProbe) ? earliest : nextProbe;
     }
 
@@ -113,6 +120,10 @@ final class HealthChecks {
     private Optional<ReadinessFailure> firstFailure(InstanceRecord known, Optional<GuestChannel> channel)
             throws InterruptedException {
         WorkloadSpec spec = known.workload();
+        // An ordinary start must prove that the workload is reachable over the network.
+        boolean throughGuest =
+                known.isDormant() || (known.maySleep() && known.phase() != Phase.STARTING && channel.isPresent());
+        NodeServices.Probe probe = throughGuest ? node.sleep().probe() : node.probe();
         for (WorkloadSpec.Health check : checks(known)) {
             Optional<String> failure = probe.check(spec, check, channel);
             if (failure.isPresent()) {

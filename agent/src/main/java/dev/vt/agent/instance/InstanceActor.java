@@ -55,6 +55,7 @@ final class InstanceActor {
     private final GuestConnection link;
     private final HealthChecks health;
     private final TemporaryPause temporaryPause;
+    private final SleepLifecycle sleep;
 
     private volatile boolean finished;
 
@@ -63,10 +64,11 @@ final class InstanceActor {
         this.node = node;
         this.mailbox = new Mailbox<>(16, node.timeline());
         this.state = new InstanceState(node, mailbox, initial);
-        this.health = new HealthChecks(node.probe(), mailbox);
+        this.health = new HealthChecks(node, mailbox);
         this.temporaryPause = new TemporaryPause(id, this::driver);
         this.boots = new BootLifecycle(node, mailbox, state, health, temporaryPause);
         this.link = boots.link();
+        this.sleep = new SleepLifecycle(node, mailbox, state, boots, health);
     }
 
     /** Sets the desired state, replacing older ones in the mailbox. Never blocks. */
@@ -100,6 +102,10 @@ final class InstanceActor {
         link.syncClock();
     }
 
+    SleepLifecycle sleep() {
+        return sleep;
+    }
+
     Optional<GuestMetrics> metrics() {
         return boots.metrics();
     }
@@ -111,7 +117,7 @@ final class InstanceActor {
             case ALLOCATED, PREPARING, BOOTING, MOVING, DRAINING, STOPPING -> true;
             case STARTING, READY, UNREADY -> temporaryPause.isActive() || !known.wantsToRun();
             case PAUSED -> !known.wantsToPause();
-            case BACKOFF, FAILED, STOPPED -> false;
+            case SLEEPING, BACKOFF, FAILED, STOPPED -> false;
         };
     }
 
@@ -194,6 +200,7 @@ final class InstanceActor {
         }
         try {
             new InstanceRecovery(node, state, boots).run();
+            sleep.recover();
             while (!finished) {
                 while (advance()) {
                     // Each step may make another one possible.
@@ -201,7 +208,7 @@ final class InstanceActor {
                 if (finished) {
                     return;
                 }
-                Optional<InstanceMessage> message = mailbox.take(deadline());
+                Optional<InstanceMessage> message = mailbox.take(min(deadline(), sleep.deadline()));
                 if (message.isPresent()) {
                     try {
                         handle(message.get());
@@ -240,7 +247,10 @@ final class InstanceActor {
     }
 
     /** Takes the next step. Returns false if none is possible now. */
-    private boolean advance() {
+    private boolean advance() throws InterruptedException {
+        if (sleep.advance()) {
+            return true;
+        }
         InstanceRecord known = record();
         if (boots.job().isPresent()) {
             boots.job().filter(job -> !known.wantsToRun() && !job.isCancelled()).ifPresent(BootJob::cancel);
@@ -266,7 +276,7 @@ final class InstanceActor {
             case BOOTING -> advanceBooting(known, now);
             case STARTING, READY, UNREADY -> advanceRunning(known, now);
             case PAUSED -> advancePaused(known, now);
-            case MOVING -> false;
+            case SLEEPING, MOVING -> false;
             case DRAINING -> advanceDraining(known, now);
             case STOPPING -> advanceStopping(known, now);
             case STOPPED -> advanceStopped(known);
@@ -275,6 +285,9 @@ final class InstanceActor {
 
     private boolean advanceUnbooted(InstanceRecord known) {
         if (known.wantsToRun()) {
+            if (!sleep.admitBoot()) {
+                return false;
+            }
             boots.begin();
         } else {
             boots.endUnbooted();
@@ -399,7 +412,8 @@ final class InstanceActor {
             case InstanceMessage.JobFailed(BootJob failed, BootOutcome outcome) -> boots.onJobFailed(failed, outcome);
             case InstanceMessage.Guest(String bootId, GuestStatus status) -> boots.onGuest(bootId, status);
             case InstanceMessage.ChannelLost(BootJob opener) -> boots.onChannelLost(opener);
-            case InstanceMessage.VmExited(String bootId) -> boots.onVmExited(bootId);
+            case InstanceMessage.VmExited(int watch) -> boots.onVmExited(watch);
+            case InstanceMessage.SleepSignal() -> {}
             case InstanceMessage.Probed probed -> onProbed(probed);
             case InstanceMessage.Pause(Instant until, var answer) -> answer.complete(beginTemporaryPause(until));
             case InstanceMessage.Resume(TemporaryPause.Handle hold, var answer) ->
@@ -521,7 +535,7 @@ final class InstanceActor {
         Instant reopen = known.phase().isPaused() ? Instant.MAX : link.nextReopen();
         Instant next = min(min(reopen, temporaryPause.until()), lastStatusBy());
         return switch (known.phase()) {
-            case ALLOCATED, PREPARING, MOVING, STOPPED -> Instant.MAX;
+            case ALLOCATED, PREPARING, SLEEPING, MOVING, STOPPED -> Instant.MAX;
             case BACKOFF, FAILED -> known.history().nextAttempt().orElse(Instant.MAX);
             case BOOTING -> min(next, boots.startedBy());
             case STARTING, READY, UNREADY -> {

@@ -32,7 +32,15 @@ sealed interface InstanceMessage {
      */
     record ChannelLost(BootJob opener) implements InstanceMessage {}
 
-    record VmExited(String bootId) implements InstanceMessage {}
+    /** A connection, a session or the pool needs the actor's attention; {@link SleepLifecycle} has the details. */
+    record SleepSignal() implements InstanceMessage {}
+
+    /**
+     * A VM has exited.
+     *
+     * @param watch identifies the VM, of which a boot has a new one after each wake
+     */
+    record VmExited(int watch) implements InstanceMessage {}
 
     /**
      * A health probe has finished.

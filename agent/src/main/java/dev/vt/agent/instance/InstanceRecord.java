@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
+import dev.vt.api.node.SleepStatus;
 import dev.vt.api.node.WorkloadSpec;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,7 +34,19 @@ record InstanceRecord(
         @Nullable BootRecord boot,
         RestartHistory history,
         @Nullable ReportedStatus reported,
-        boolean acknowledged) {
+        boolean acknowledged,
+        @Nullable SleepRecord sleep) {
+    /** For an instance that has never slept. */
+    InstanceRecord(
+            Assignment desired,
+            boolean named,
+            Phase phase,
+            @Nullable BootRecord boot,
+            RestartHistory history,
+            @Nullable ReportedStatus reported,
+            boolean acknowledged) {
+        this(desired, named, phase, boot, history, reported, acknowledged, null);
+    }
 
     static InstanceRecord allocated(Assignment assignment) {
         return new InstanceRecord(assignment, true, Phase.ALLOCATED, null, RestartHistory.NONE, null, false);
@@ -63,6 +76,26 @@ record InstanceRecord(
 
     boolean wantsToRun() {
         return named && (desired.desiredState() == DesiredState.RUNNING || wantsToPause());
+    }
+
+    boolean maySleep() {
+        return desired.workload() != null && workload().lifecycle().sleepAfterS() > 0;
+    }
+
+    SleepStatus.State sleepState() {
+        return sleep == null ? SleepStatus.State.AWAKE : sleep.state();
+    }
+
+    /** Whether the node holds the instance's connections until it can serve them, so that it remains a backend. */
+    boolean isDormant() {
+        return sleepState() != SleepStatus.State.AWAKE
+                && wantsToRun()
+                && switch (phase) {
+                    case ALLOCATED, PREPARING, BOOTING, STARTING, READY, STOPPING, SLEEPING -> true;
+                    // A snapshot has its volume for the moment.
+                    case BACKOFF -> history.detail().equals("busy");
+                    case UNREADY, PAUSED, MOVING, DRAINING, FAILED, STOPPED -> false;
+                };
     }
 
     boolean wantsToPause() {
@@ -113,26 +146,30 @@ record InstanceRecord(
     }
 
     InstanceRecord withDesired(Assignment assignment, boolean nowNamed) {
-        return new InstanceRecord(assignment, nowNamed, phase, boot, history, reported, acknowledged);
+        return new InstanceRecord(assignment, nowNamed, phase, boot, history, reported, acknowledged, sleep);
     }
 
     InstanceRecord withPhase(Phase next) {
-        return new InstanceRecord(desired, named, next, boot, history, reported, acknowledged);
+        return new InstanceRecord(desired, named, next, boot, history, reported, acknowledged, sleep);
     }
 
     InstanceRecord withBoot(@Nullable BootRecord next) {
-        return new InstanceRecord(desired, named, phase, next, history, reported, acknowledged);
+        return new InstanceRecord(desired, named, phase, next, history, reported, acknowledged, sleep);
     }
 
     InstanceRecord withHistory(RestartHistory next) {
-        return new InstanceRecord(desired, named, phase, boot, next, reported, acknowledged);
+        return new InstanceRecord(desired, named, phase, boot, next, reported, acknowledged, sleep);
     }
 
     InstanceRecord withReported(ReportedStatus status) {
-        return new InstanceRecord(desired, named, phase, boot, history, status, false);
+        return new InstanceRecord(desired, named, phase, boot, history, status, false, sleep);
     }
 
     InstanceRecord withAcknowledged() {
-        return new InstanceRecord(desired, named, phase, boot, history, reported, true);
+        return new InstanceRecord(desired, named, phase, boot, history, reported, true, sleep);
+    }
+
+    InstanceRecord withSleep(SleepRecord next) {
+        return new InstanceRecord(desired, named, phase, boot, history, reported, acknowledged, next);
     }
 }

@@ -34,6 +34,9 @@ final class InstanceRecovery {
         VmState vm = driver().state(id);
         if (known.phase().hasVm()) {
             resumeBoot(known, vm);
+        } else if (known.phase() == Phase.SLEEPING && vm.phase() != VmState.Phase.ABSENT) {
+            // The previous agent process exited during a suspend or a wake. The guest has not run since it was saved.
+            boots.removeSuspended();
         } else if (vm.phase() == VmState.Phase.RUNNING && known.boot() == null && known.wantsToRun()) {
             // The state file was lost but the plan contains the instance. Workloads are immutable, so the running VM is
             // the desired one.

@@ -8,6 +8,7 @@ import dev.vt.agent.state.StateFiles;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
+import dev.vt.api.node.SleepStatus;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.HostVolumes;
@@ -52,7 +53,12 @@ public final class Instances {
      * @param specHash empty if the assignment could not be read
      */
     public record View(
-            String instanceId, Phase phase, String bootId, String specHash, Optional<GuestMetrics> metrics) {}
+            String instanceId,
+            Phase phase,
+            String bootId,
+            String specHash,
+            Optional<GuestMetrics> metrics,
+            Optional<SleepStatus> sleep) {}
 
     public Instances(NodeServices node, Supervisor supervisor) {
         this.node = node;
@@ -194,11 +200,11 @@ public final class Instances {
         return record(instanceId).map(ReportedStatus::of);
     }
 
-    /** Returns the ids of instances that are booting or running. */
+    /** Returns the ids of instances that are booting, running or sleeping. */
     public Set<String> running() {
         return actors.values().stream()
                 .map(running -> running.actor().record())
-                .filter(record -> record.phase().isRunning() || record.phase() == Phase.BOOTING)
+                .filter(record -> record.phase().isRunning() || record.phase() == Phase.BOOTING || record.isDormant())
                 .map(InstanceRecord::id)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -229,7 +235,8 @@ public final class Instances {
                     record.phase(),
                     boot == null ? "" : boot.bootId(),
                     spec == null ? "" : spec.specHash(),
-                    running.actor().metrics()));
+                    running.actor().metrics().filter(last -> record.phase() != Phase.SLEEPING),
+                    running.actor().sleep().status()));
         }
         return views;
     }
@@ -265,6 +272,16 @@ public final class Instances {
             LockSupport.parkNanos(RESUME_POLL_INTERVAL.toNanos());
         }
         return execChannel(instanceId);
+    }
+
+    /** Like {@link #execChannel}, but first wakes a sleeping instance. */
+    public Optional<GuestChannel> wakeForSession(String instanceId) {
+        Running running = actors.get(instanceId);
+        return running != null && running.actor().sleep().wakeForSession() ? execChannel(instanceId) : Optional.empty();
+    }
+
+    public void resizeSleepPool(long bytes) {
+        node.sleep().pool().resize(bytes);
     }
 
     private boolean isResuming(String instanceId) {

@@ -3,6 +3,9 @@ package dev.vt.agent.instance;
 import dev.vt.agent.actor.Timeline;
 import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.log.LogStore;
+import dev.vt.agent.sleep.SavedStates;
+import dev.vt.agent.sleep.SleepNetwork;
+import dev.vt.agent.sleep.SleepPool;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.IdSource;
 import dev.vt.runtime.channel.GuestChannel;
@@ -18,6 +21,7 @@ import java.util.random.RandomGenerator;
 public record NodeServices(
         BootResources host,
         Probe probe,
+        Sleep sleep,
         LogStore logs,
         Outbox outbox,
         InstanceStore store,
@@ -33,8 +37,15 @@ public record NodeServices(
      */
     public NodeServices forVms(BootResources.Scratch disks, Outbox statuses, InstanceStore runs) {
         return new NodeServices(
-                host.withScratch(disks), probe, logs, statuses, runs, timeline, random, ids, nodeId, hostBootId);
+                host.withScratch(disks), probe, sleep, logs, statuses, runs, timeline, random, ids, nodeId, hostBootId);
     }
+
+    /**
+     * The services for instances that may sleep.
+     *
+     * @param probe connects through the guest's init, so that it is neither held nor counted as activity
+     */
+    public record Sleep(SleepNetwork network, SavedStates states, SleepPool pool, Probe probe) {}
 
     /** Runs one health probe, blocking for at most the check's timeout. */
     public interface Probe {

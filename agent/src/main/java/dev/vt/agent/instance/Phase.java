@@ -21,6 +21,9 @@ public enum Phase {
     /** The workload runs and fails its health check. */
     @JsonProperty("unready")
     UNREADY,
+    /** Idle and without a VM. The next connection wakes it. */
+    @JsonProperty("sleeping")
+    SLEEPING,
     /** Paused at the user's request. Standalone VMs only. */
     @JsonProperty("paused")
     PAUSED,
@@ -47,7 +50,7 @@ public enum Phase {
     public boolean hasVm() {
         return switch (this) {
             case BOOTING, STARTING, READY, UNREADY, PAUSED, MOVING, DRAINING, STOPPING -> true;
-            case ALLOCATED, PREPARING, BACKOFF, FAILED, STOPPED -> false;
+            case ALLOCATED, PREPARING, SLEEPING, BACKOFF, FAILED, STOPPED -> false;
         };
     }
 

@@ -28,10 +28,10 @@ public record ReportedStatus(
         BootRecord boot = record.boot();
         String bootId = boot == null ? "" : boot.bootId();
         String detail = StartFailures.explain(history.reason(), history.detail());
-        return switch (record.phase()) {
+        return switch (record.isDormant() ? Phase.SLEEPING : record.phase()) {
             case ALLOCATED, PREPARING, BOOTING, STARTING, BACKOFF ->
                 new ReportedStatus("booting", history.reason(), detail, bootId, history.restarts(), history.exitCode());
-            case READY -> new ReportedStatus("ready", "", "", bootId, history.restarts(), null);
+            case READY, SLEEPING -> new ReportedStatus("ready", "", "", bootId, history.restarts(), null);
             case PAUSED, MOVING -> new ReportedStatus("paused", "", "", bootId, history.restarts(), null);
             case UNREADY -> new ReportedStatus("booting", history.reason(), detail, bootId, history.restarts(), null);
             case DRAINING, STOPPING ->

@@ -40,6 +40,10 @@ import dev.vt.agent.plan.PlanApplier;
 import dev.vt.agent.pool.FileSystemTools;
 import dev.vt.agent.pool.Pools;
 import dev.vt.agent.secret.SecretVersions;
+import dev.vt.agent.sleep.HoldingTap;
+import dev.vt.agent.sleep.SavedStates;
+import dev.vt.agent.sleep.SleepNetwork;
+import dev.vt.agent.sleep.SleepPool;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.agent.vm.Transfers;
 import dev.vt.agent.vm.UnattachedDisks;
@@ -117,6 +121,7 @@ public final class Agent implements AutoCloseable {
     private final Optional<HostNetwork> hostNetwork;
     private final TapNetwork network;
     private final ScratchDisks scratch;
+    private final NodeServices.Sleep sleep;
     private final SecretVersions secrets;
     private final ResticEngine backups;
     private final Volumes volumes;
@@ -235,9 +240,15 @@ public final class Agent implements AutoCloseable {
                 bundles,
                 lease,
                 timeline.instant().toEpochMilli());
+        this.sleep = new NodeServices.Sleep(
+                options.hasNetwork() ? new HoldingTap(identity.nodeId()) : SleepNetwork.NONE,
+                new SavedStates(options.dataDir().resolve("sleep"), secrets.keyDirectory("sleep")),
+                new SleepPool(),
+                new CommandProbe(new NetworkProbe(false)));
         NodeServices node = new NodeServices(
                 host,
                 new CommandProbe(new NetworkProbe(options.hasNetwork())),
+                sleep,
                 logs,
                 outbox,
                 new InstanceStore(options.objectFiles()),
@@ -361,6 +372,7 @@ public final class Agent implements AutoCloseable {
             network.retainOnly(kept);
         }
         scratch.retainOnly(kept);
+        sleep.states().retainOnly(kept);
         volumes.releaseExcept(kept);
         Set<String> versions = new TreeSet<>(instances.secretVersions());
         versions.addAll(logForwarders.secretVersions());
@@ -398,6 +410,7 @@ public final class Agent implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        sleep.network().close();
         hostNetwork.ifPresent(HostNetwork::close);
         links.interrupt();
         threads.forEach(Thread::interrupt);
@@ -435,7 +448,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private Optional<GuestChannel> execChannel(String id) {
-        return instances.execChannel(id).or(() -> vms.execChannel(id));
+        return instances.wakeForSession(id).or(() -> vms.execChannel(id));
     }
 
     /**

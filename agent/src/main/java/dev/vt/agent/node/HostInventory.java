@@ -4,6 +4,7 @@ import dev.vt.agent.pool.Pool;
 import dev.vt.api.node.DataDisk;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.RunOnce;
+import dev.vt.api.node.SleepStatus;
 import dev.vt.api.node.VmBackupJob;
 import dev.vt.runtime.DriverFacts;
 import java.io.IOException;
@@ -56,7 +57,11 @@ final class HostInventory {
                 facts.maxDisks(),
                 Stream.concat(
                                 facts.capabilities().stream(),
-                                Stream.of(RunOnce.CAPABILITY, VmBackupJob.CAPABILITY, DataDisk.CAPABILITY))
+                                Stream.of(
+                                        RunOnce.CAPABILITY,
+                                        VmBackupJob.CAPABILITY,
+                                        DataDisk.CAPABILITY,
+                                        SleepStatus.CAPABILITY))
                         .toList());
     }
 

@@ -16,6 +16,7 @@ import dev.vt.agent.vm.Vms;
 import dev.vt.agent.volume.Volumes;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.NodeHoldings;
+import dev.vt.api.node.SleepStatus;
 import dev.vt.identity.MemberCredentials;
 import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.GuestCpus;
@@ -107,6 +108,13 @@ record ObservedState(
                     "log lines for " + String.join(", ", waiting)
                             + " are not being delivered; they are queued until retention deletes them");
         }
+        if (instances.views().stream()
+                .flatMap(view -> view.sleep().stream())
+                .anyMatch(sleep -> sleep.reason() == SleepStatus.Reason.SLEEP_POOL_FULL)) {
+            problems.put(
+                    "sleep_pool_full",
+                    "an instance could not wake because busy ones use the whole pool; raise scheduler.sleep_pool_percent");
+        }
         bundles.problem().ifPresent(why -> problems.put("kernel_bundle", why));
         instances.unreadable().forEach(id -> problems.put("state_unreadable", id));
         vms.unreadable().forEach(id -> problems.put("state_unreadable", id));
@@ -132,6 +140,7 @@ record ObservedState(
             instance.put("phase", view.phase().name().toLowerCase(Locale.ROOT));
             instance.put("boot_id", view.bootId());
             instance.put("spec_hash", view.specHash());
+            view.sleep().ifPresent(sleep -> instance.set("sleep", Json.toTree(sleep)));
             view.metrics()
                     .ifPresent(metrics -> instance.put(
                                     "memory_bytes", metrics.memoryTotalBytes() - metrics.memoryAvailableBytes())

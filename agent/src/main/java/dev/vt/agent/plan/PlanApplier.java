@@ -227,6 +227,7 @@ public final class PlanApplier {
         pools.accept(planned.created());
         unattachedDisks.accept(planned);
         storage.desire(document.plan().volumes(), document.plan().jobs());
+        instances.resizeSleepPool(document.plan().sleepPoolBytes());
         distributeToInstances(document);
         machines.desire(document.plan().vms());
         forwarders.accept(document.plan().logForwarders());

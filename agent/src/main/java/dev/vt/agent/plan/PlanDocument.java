@@ -76,7 +76,8 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
                 logDays(root.path("log_days")),
                 elements(root.path("unredacted_logs"), String.class),
                 elements(root.path("log_forwarders"), NodePlan.LogForwarder.class),
-                root.path("kernel_bundle").textValue());
+                root.path("kernel_bundle").textValue(),
+                root.path("sleep_pool_bytes").asLong());
         return new PlanDocument(
                 bytes.clone(),
                 plan.specVersion(),

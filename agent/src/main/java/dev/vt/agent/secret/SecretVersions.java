@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -133,7 +134,7 @@ public final class SecretVersions implements BootResources.Secrets {
         }
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
-                // Directories hold the keys of running backups.
+                // Directories hold the keys of running backups and of sleeping instances.
                 if (!versions.contains(file.getFileName().toString()) && !Files.isDirectory(file)) {
                     Files.deleteIfExists(file);
                 }
@@ -158,6 +159,11 @@ public final class SecretVersions implements BootResources.Secrets {
         } catch (IOException | HostCommand.CommandException e) {
             log.error("secrets files could not be removed", e);
         }
+    }
+
+    /** Returns a directory for other keys that must never reach a disk; empty if this host has no such place. */
+    public Optional<Path> keyDirectory(String name) {
+        return filesAllowed ? Optional.of(directory.resolve(name)) : Optional.empty();
     }
 
     /** Returns the ids of the cached versions. */

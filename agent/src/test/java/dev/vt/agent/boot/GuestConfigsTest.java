@@ -110,7 +110,7 @@ class GuestConfigsTest {
         for (String name : List.of("SIGTERM", "15", "0", "65", "SIGRTMIN+31", "RTMAX-31", "SIGNONE", "-1")) {
             assertThat(imageSignal(unnamed, name)).as(name).isNull();
         }
-        assertThat(imageSignal(new Lifecycle("TERM", 5, "always", 3, 2, true), "SIGINT"))
+        assertThat(imageSignal(new Lifecycle("TERM", 5, "always", 3, 2, true, 0), "SIGINT"))
                 .isNull();
         assertThat(imageSignal(new Lifecycle("HUP", 5, "always", 3, 2), "SIGINT"))
                 .isNull();

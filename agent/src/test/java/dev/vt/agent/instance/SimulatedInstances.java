@@ -11,6 +11,8 @@ import dev.vt.agent.boot.StandbyShape;
 import dev.vt.agent.boot.StandbyVms;
 import dev.vt.agent.log.LogLimits;
 import dev.vt.agent.log.LogStore;
+import dev.vt.agent.sleep.SavedStates;
+import dev.vt.agent.sleep.SleepPool;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.FakeImages;
 import dev.vt.agent.testing.ManualTimeline;
@@ -64,6 +66,7 @@ abstract class SimulatedInstances {
     private final AtomicInteger secretTries = new AtomicInteger();
     volatile Optional<String> secretsProblem = Optional.empty();
     volatile String hostBoot = "host-boot-1";
+    final FakeSleepNetwork connections = new FakeSleepNetwork();
     Instances instances;
     SnapshotStarts snapshots;
     volatile Path kernel = Path.of("sim");
@@ -177,12 +180,15 @@ abstract class SimulatedInstances {
                 name -> kernel,
                 instanceId -> {},
                 1);
+        NodeServices.Probe probe = (spec, health, channel) -> {
+            probes.incrementAndGet();
+            return probeAnswers.getOrDefault(spec.instanceId(), Optional.empty());
+        };
+        SavedStates states = new SavedStates(directory.resolve("sleep"), Optional.of(directory.resolve(hostBoot)));
         NodeServices node = new NodeServices(
                 resources,
-                (spec, health, channel) -> {
-                    probes.incrementAndGet();
-                    return probeAnswers.getOrDefault(spec.instanceId(), Optional.empty());
-                },
+                probe,
+                new NodeServices.Sleep(connections, states, new SleepPool(), probe),
                 new LogStore(
                         directory.resolve("logs"),
                         timeline,

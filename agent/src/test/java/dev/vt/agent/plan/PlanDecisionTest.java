@@ -50,7 +50,8 @@ class PlanDecisionTest {
                 Map.of(),
                 List.of(),
                 List.of(),
-                null);
+                null,
+                0);
         assertThat(decide(newer, 0, Set.of())).isInstanceOf(PlanDecision.Refuse.class);
     }
 

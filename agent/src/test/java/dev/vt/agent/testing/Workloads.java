@@ -120,6 +120,12 @@ public record Workloads(
                 mounts);
     }
 
+    public Workloads sleepAfter(int seconds) {
+        Lifecycle sleeping = new Lifecycle("TERM", 5, "always", 3, 2, false, seconds);
+        return new Workloads(
+                id, repository, digest, argv, health, secrets, sleeping, address, memoryBytes, boot, mounts);
+    }
+
     public Workloads memory(long bytes) {
         return new Workloads(id, repository, digest, argv, health, secrets, lifecycle, address, bytes, boot, mounts);
     }
@@ -296,7 +302,8 @@ public record Workloads(
                 plan.logDays(),
                 unredacted,
                 forwarders,
-                plan.kernelBundle());
+                plan.kernelBundle(),
+                0);
     }
 
     /** Returns a plan with standalone VMs and no instances. */
@@ -329,6 +336,7 @@ public record Workloads(
                 Map.of(),
                 List.of(),
                 List.of(),
-                null);
+                null,
+                0);
     }
 }

@@ -1,6 +1,8 @@
 package dev.vt.api.edge;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
@@ -192,7 +194,19 @@ public record EdgeTable(
      * An instance that receives a route's traffic.
      *
      * @param address the instance's IPv6 address
+     * @param sleeps whether it sleeps when idle, so that a connection may have to wake it
      */
     @JsonNaming(SnakeCaseStrategy.class)
-    public record Backend(String instanceId, String address, int port) {}
+    public record Backend(
+            String instanceId,
+            String address,
+            int port,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean sleeps) {
+        /** An instance that never sleeps. */
+        public Backend(String instanceId, String address, int port) {
+            this(instanceId, address, port, false);
+        }
+    }
 }

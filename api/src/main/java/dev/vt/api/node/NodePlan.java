@@ -1,6 +1,8 @@
 package dev.vt.api.node;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param unredactedLogs the environments whose secret values are not redacted from logs
  * @param logForwarders the destinations to which the logs of all instances are forwarded
  * @param kernelBundle the bundle that new guests boot; absent: the node's default
+ * @param sleepPoolBytes the memory that the instances with {@code sleep_after} share
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -48,7 +51,10 @@ public record NodePlan(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> logDays,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unredactedLogs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LogForwarder> logForwarders,
-        @Nullable String kernelBundle) {
+        @Nullable String kernelBundle,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        long sleepPoolBytes) {
     /** A regular expression for kernel bundle names. A matching name is a single path component. */
     public static final String KERNEL_BUNDLE_NAME = "vtk-[A-Za-z0-9._+-]{1,96}";
 

@@ -384,6 +384,7 @@ public record WorkloadSpec(
      *
      * @param stopSignal the image's STOPSIGNAL overrides {@code TERM} unless {@code stopSignalExplicit} is set
      * @param restart {@code always}, {@code on-failure} or {@code never}
+     * @param sleepAfterS the idle time after which the instance sleeps; 0 if it never does
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Lifecycle(
@@ -394,9 +395,12 @@ public record WorkloadSpec(
             int backoffS,
 
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            boolean stopSignalExplicit) {
+            boolean stopSignalExplicit,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            int sleepAfterS) {
         public Lifecycle(String stopSignal, int stopGraceS, String restart, int maxRetries, int backoffS) {
-            this(stopSignal, stopGraceS, restart, maxRetries, backoffS, false);
+            this(stopSignal, stopGraceS, restart, maxRetries, backoffS, false, 0);
         }
     }
 

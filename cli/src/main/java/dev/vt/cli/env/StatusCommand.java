@@ -7,6 +7,7 @@ import dev.vt.cli.output.Table;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.rollout.ProcessStatus;
 import dev.vt.cli.rollout.RouteUrls;
+import dev.vt.cli.rollout.SleepText;
 import dev.vt.cli.task.TaskText;
 import java.time.Duration;
 import java.util.Comparator;
@@ -106,7 +107,7 @@ final class StatusCommand extends VtCommand {
         instances.forEach(item -> table.row(
                 item.str("id"),
                 item.str("process_type"),
-                item.str("status"),
+                SleepText.status(item),
                 ProcessStatus.instanceReason(item),
                 item.str("node_id"),
                 item.str("overlay_ipv6")));
@@ -117,6 +118,9 @@ final class StatusCommand extends VtCommand {
                 .forEach(item -> note(
                         session,
                         item.str("id") + " " + item.str("reason_code") + ": " + ProcessStatus.instanceDetail(item)));
+        instances.stream()
+                .filter(item -> item.get("sleep").isObject())
+                .forEach(item -> note(session, item.str("id") + " " + SleepText.describe(item)));
     }
 
     private static void printEndpoints(Session session, List<Doc> endpoints) {

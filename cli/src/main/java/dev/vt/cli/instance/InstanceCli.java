@@ -8,6 +8,7 @@ import dev.vt.cli.resource.ListCommand;
 import dev.vt.cli.resource.ResourceProvider;
 import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
+import dev.vt.cli.rollout.SleepText;
 import java.util.List;
 
 /** Registers {@code vt instances}. */
@@ -18,7 +19,7 @@ public final class InstanceCli implements ResourceProvider {
                     Column.of("PROCESS", "process_type"),
                     Column.of("NODE", "node_id"),
                     Column.of("DESIRED", "desired.state"),
-                    Column.of("STATUS", "status"),
+                    new Column("STATUS", SleepText::status),
                     Column.of("REASON", "reason_code"),
                     Column.of("ADDRESS", "overlay_ipv6"),
                     Column.of("RESTARTS", "restart_count"))

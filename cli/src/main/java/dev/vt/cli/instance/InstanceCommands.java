@@ -12,6 +12,7 @@ import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.rollout.EnvWait;
+import dev.vt.cli.rollout.SleepText;
 import dev.vt.cli.rollout.WaitOptions;
 import java.io.PrintStream;
 import java.util.List;
@@ -87,6 +88,7 @@ final class InstanceCommands {
             reason(out, "detail", instance.str("detail"));
             reason(out, "exit code", instance.str("exit_code"));
             reason(out, "restarts", instance.str("restart_count"));
+            reason(out, "sleep", SleepText.describe(instance));
             instance.list("conditions").stream()
                     .filter(condition -> !condition.str("reason_code").isEmpty())
                     .forEach(condition -> reason(

@@ -36,6 +36,9 @@ public final class ProcessStatus {
         if (process.get("failure").isObject()) {
             return withExitCode(process.str("failure.reason_code"), process.get("failure"));
         }
+        if (process.str("reason_code").isEmpty() && process.number("sleeping") > 0) {
+            return process.str("sleeping") + " sleeping";
+        }
         boolean completed = process.str("reason_code").isEmpty() && process.number("completed") > 0;
         return completed ? "completed (exit code 0)" : process.str("reason_code");
     }

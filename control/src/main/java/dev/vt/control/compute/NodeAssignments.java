@@ -40,4 +40,9 @@ record NodeAssignments(NodePlans plans, Envs envs, LogForwarding forwarding, Sta
         return Optional.of(state.read(ConfigWatch::asOf).kernel().bundle())
                 .filter(name -> !name.equals(KernelSection.OWN));
     }
+
+    @Override
+    public long sleepPoolBytes(String nodeId) {
+        return plans.sleepPoolBytes(nodeId);
+    }
 }

@@ -4,6 +4,7 @@ import dev.vt.api.edge.EdgeTable;
 import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.cluster.config.section.EdgeSection;
 import dev.vt.control.compute.instance.Backends;
+import dev.vt.control.compute.instance.SleepPools;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
 import dev.vt.control.network.route.HttpOptions;
@@ -16,11 +17,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the routing table of the edges: routes, backends and settings, read in one transaction. */
-record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
+record EdgeTableSource(StateReader state, SleepPools sleepPools) implements Sources.RouteBackends {
     @Override
     public Sources.EdgeContent current() {
         return state.read(handle ->
@@ -28,15 +30,17 @@ record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
     }
 
     /** Leaves out routes whose hostname is not verified yet. */
-    private static List<EdgeTable.Route> routes(Handle handle) {
+    private List<EdgeTable.Route> routes(Handle handle) {
         Map<String, List<Backends.Backend>> backends = Backends.byRoute(handle);
+        Set<String> sleepers = sleepPools.instanceIds(handle);
         Map<String, String> ipv4 = Ipv4Addresses.byEnv(handle);
         List<EdgeTable.Route> routes = new ArrayList<>();
         Routes.served(handle)
                 .forEach(route -> routes.add(route(
                         route,
                         ipv4.get(Objects.requireNonNull(route.row().envId())),
-                        backends.getOrDefault(route.id(), List.of()))));
+                        backends.getOrDefault(route.id(), List.of()),
+                        sleepers)));
         // The order that edges use, independent of the database collation.
         routes.sort(Comparator.comparing(EdgeTable.Route::routeId));
         return routes;
@@ -72,7 +76,8 @@ record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
         return Math.toIntExact(time.toSeconds());
     }
 
-    private static EdgeTable.Route route(Route route, @Nullable String ipv4, List<Backends.Backend> backends) {
+    private static EdgeTable.Route route(
+            Route route, @Nullable String ipv4, List<Backends.Backend> backends, Set<String> sleepers) {
         HttpOptions options = route.definition().options();
         return new EdgeTable.Route(
                 route.id(),
@@ -93,7 +98,11 @@ record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
                 route.definition().pathPrefix(),
                 options == null ? null : options.forEdges(),
                 backends.stream()
-                        .map(backend -> new EdgeTable.Backend(backend.instanceId(), backend.address(), backend.port()))
+                        .map(backend -> new EdgeTable.Backend(
+                                backend.instanceId(),
+                                backend.address(),
+                                backend.port(),
+                                sleepers.contains(backend.instanceId())))
                         .toList());
     }
 }

@@ -5,6 +5,8 @@ import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.compute.instance.SleepPools;
+import dev.vt.control.compute.workload.EffectiveProcess;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -106,7 +108,7 @@ public final class NetworkDomain {
     public TransportDomain.NetworkSources sources() {
         return new TransportDomain.NetworkSources(
                 networks,
-                new EdgeTableSource(context.state()),
+                new EdgeTableSource(context.state(), new SleepPools(new EffectiveProcess())),
                 new EdgeDelivery(context.state(), context.system(), cluster.keys));
     }
 

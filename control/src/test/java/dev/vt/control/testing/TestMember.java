@@ -113,7 +113,14 @@ public final class TestMember implements AutoCloseable {
                         "none",
                         0,
                         8,
-                        List.of("pause", "firmware_boot", "live_migration", "tasks", "data_disks", "vm_backups"))),
+                        List.of(
+                                "pause",
+                                "firmware_boot",
+                                "live_migration",
+                                "tasks",
+                                "data_disks",
+                                "vm_backups",
+                                "sleep"))),
                 List.of(new Inventory.Pool("default", "dir", "copy", 100L << 30, null, null)));
     }
 

@@ -1,5 +1,6 @@
 package dev.vt.edge.http;
 
+import dev.vt.api.node.SleepStatus;
 import dev.vt.edge.relay.RelaySettings;
 import dev.vt.edge.table.Backend;
 import dev.vt.edge.table.Route;
@@ -27,6 +28,7 @@ final class BackendDialer {
     private Route route;
     private final List<Backend> failed = new ArrayList<>(0);
     private @Nullable BackendConnection connecting;
+    private long begun;
     private long deadline;
     private int connects;
 
@@ -66,11 +68,15 @@ final class BackendDialer {
 
     private void startDeadline(long now) {
         connects = 0;
+        begun = now;
         deadline = now + loop.state().settings().times().connectAll().toNanos();
     }
 
     private void connect(Backend backend, long now) {
         connects++;
+        if (backend.sleeps()) {
+            deadline = Math.max(deadline, begun + SleepStatus.WAKE_TIMEOUT.toNanos());
+        }
         long timeout = Math.min(loop.state().settings().times().connect().toNanos(), deadline - now);
         BackendConnection connection;
         try {
@@ -82,8 +88,7 @@ final class BackendDialer {
         }
         connecting = connection;
         ChannelFuture result = connection.connect(Duration.ofNanos(timeout).plusMillis(1));
-        Future<?> slow = loop.executor()
-                .schedule(() -> loop.suspect(backend.address()), SLOW_CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> slow = loop.executor().schedule(() -> suspect(backend), SLOW_CONNECT_MILLIS, TimeUnit.MILLISECONDS);
         result.addListener(done -> {
             slow.cancel(false);
             if (connecting != null) {
@@ -91,6 +96,12 @@ final class BackendDialer {
                 finished(connection, done.cause());
             }
         });
+    }
+
+    private void suspect(Backend backend) {
+        if (!backend.sleeps()) {
+            loop.suspect(backend.address());
+        }
     }
 
     private void finished(BackendConnection connection, @Nullable Throwable failure) {
@@ -104,7 +115,12 @@ final class BackendDialer {
         long now = System.nanoTime();
         RelaySettings settings = loop.state().settings();
         route.connectFailed(backend, now, settings.ejection());
-        loop.requests().connectFailed();
+        if (backend.sleeps() && failure instanceof ConnectTimeoutException && now - deadline < 0) {
+            // It is probably still waking, so only the deadline limits the attempts.
+            connects--;
+        } else {
+            loop.requests().connectFailed();
+        }
         failed.add(backend);
         if (connects >= settings.connectAttempts() || now - deadline >= 0) {
             exchange.fail(ProxyError.CONNECT_FAILED);

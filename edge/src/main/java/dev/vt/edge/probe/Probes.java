@@ -48,7 +48,9 @@ final class Probes {
         Map<BackendState, Target> targets = new HashMap<>();
         table.routes().forEach(route -> {
             for (Backend backend : route.backends()) {
-                targets.merge(backend.state(), target(route, backend), (a, b) -> a.proxied() ? a : b);
+                if (!backend.sleeps()) {
+                    targets.merge(backend.state(), target(route, backend), (a, b) -> a.proxied() ? a : b);
+                }
             }
         });
         return targets;

@@ -211,7 +211,7 @@ final class Connection {
 
     /** Requests a probe of the backend, because the connect to it is slow. */
     void suspectBackend() {
-        if (phase == Phase.CONNECTING) {
+        if (phase == Phase.CONNECTING && !dialling().current().sleeps()) {
             loop.suspect(dialling().current().address());
         }
     }

@@ -1,11 +1,13 @@
 package dev.vt.edge.relay;
 
+import dev.vt.api.node.SleepStatus;
 import dev.vt.edge.table.Backend;
 import dev.vt.edge.table.Route;
 import dev.vt.os.Errno;
 import dev.vt.os.ErrnoException;
 import dev.vt.os.NativeBuffer;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,9 @@ final class Dial {
     private final FirstBytes kept;
     private final List<Backend> candidates;
     private int candidate = -1;
+    /** The number of attempts that timed out on a backend that may be waking. They are repeated until the wake timeout. */
+    private int wakeAttempts;
+
     private @Nullable Side side;
     private long begun;
     private boolean hasWaited;
@@ -32,7 +37,7 @@ final class Dial {
 
     /** Returns the backend that is being tried or is connected. */
     Backend current() {
-        return candidates.get(candidate);
+        return candidates.get(candidate % candidates.size());
     }
 
     /** Returns the backend socket; null between attempts and after all have failed. */
@@ -54,12 +59,14 @@ final class Dial {
     void next(int fresh) throws ErrnoException {
         while (true) {
             long now = System.nanoTime();
-            boolean spent = candidate >= 0
-                    && now - begun > loop.settings().times().connectAll().toNanos();
+            Duration limit = wakeAttempts > 0
+                    ? SleepStatus.WAKE_TIMEOUT
+                    : loop.settings().times().connectAll();
+            boolean spent = candidate >= 0 && now - begun > limit.toNanos();
             if (candidate < 0) {
                 begun = now;
             }
-            if (spent || ++candidate >= candidates.size()) {
+            if (spent || ++candidate >= candidates.size() + wakeAttempts) {
                 connection.noBackend(candidates.isEmpty() ? EndReason.NO_BACKEND : EndReason.CONNECT_FAILED);
                 return;
             }
@@ -118,13 +125,19 @@ final class Dial {
                 kept.append(scratch.bytes(), FirstBytes.HEADROOM, fresh);
             }
             to.watch(loop, true);
-            loop.awaitConnect(connection, connection.attempt(), !hasWaited);
+            loop.awaitConnect(
+                    connection,
+                    connection.attempt(),
+                    !hasWaited && candidates.stream().noneMatch(Backend::sleeps));
             hasWaited = true;
         }
     }
 
     /** Tries the next backend after a connect timeout. */
     void timedOut() throws ErrnoException {
+        if (current().sleeps()) {
+            wakeAttempts++;
+        }
         noteFailure(true);
         next(0);
     }

@@ -347,7 +347,7 @@ final class EventLoop implements Runnable {
         (httpPort ? httpHellos : hellos).add(connection, attempt, now);
     }
 
-    /** @param first whether this is the connection's first wait for a backend */
+    /** @param first whether to start the deadline for all of the connection's attempts */
     void awaitConnect(Connection connection, int attempt, boolean first) {
         connects.add(connection, attempt, now);
         if (first) {

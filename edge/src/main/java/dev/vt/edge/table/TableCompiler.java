@@ -246,7 +246,7 @@ public final class TableCompiler {
         List<Backend> backends = new ArrayList<>();
         for (EdgeTable.Backend backend : route.backends()) {
             InetSocketAddress address = address(route, backend);
-            backends.add(new Backend(backend.instanceId(), address, live.backend(address)));
+            backends.add(new Backend(backend.instanceId(), address, live.backend(address), backend.sleeps()));
         }
         backends.sort(Comparator.comparing(Backend::instanceId));
         return new Route(

@@ -2,6 +2,7 @@ package dev.vt.edge.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.api.edge.EdgeTable;
 import dev.vt.edge.probe.SuspectWatch;
 import dev.vt.edge.sniff.Hellos;
 import dev.vt.edge.table.BackendState;
@@ -9,6 +10,8 @@ import dev.vt.edge.table.RoutingTable;
 import dev.vt.edge.table.Tables;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Tests a node that becomes unreachable from this edge. */
@@ -63,6 +66,40 @@ class RelaySuspectsTest {
         try (Socket client = RelayFixture.connect(port)) {
             client.getOutputStream().write(hello);
             assertThat(client.getInputStream().readNBytes(1 + hello.length)).startsWith('A');
+        }
+    }
+
+    @Test
+    void aBackendThatMaySleepIsAwaitedBeyondTheConnectDeadlineAndIsNoSuspect() throws Exception {
+        int port = TestPorts.reserve();
+        Duration brief = Duration.ofMillis(350);
+        Duration patient = Duration.ofMinutes(1);
+        try (Blackhole asleep = new Blackhole();
+                RelayFixture edge = new RelayFixture(RelayFixture.PATIENT.waiting(
+                        new RelaySettings.Times(patient, brief, brief, patient, patient)))) {
+            List<EdgeTable.Backend> backends = List.of(new EdgeTable.Backend("inst_a", "::1", asleep.port(), true));
+            edge.apply(Tables.revision(1)
+                    .add(new EdgeTable.Route(
+                            "rt_a",
+                            "org_1",
+                            "env_1",
+                            "tcp_raw",
+                            null,
+                            port,
+                            "off",
+                            List.of(),
+                            false,
+                            "round_robin",
+                            null,
+                            null,
+                            backends)));
+            try (Socket client = new Socket(RelayFixture.LOOPBACK, port)) {
+                assertThat(edge.ended.poll(1500, TimeUnit.MILLISECONDS)).isNull();
+                asleep.open();
+                assertThat(client.getInputStream().read()).isNegative();
+            }
+            assertThat(edge.nextEnded().end()).isNotEqualTo(EndReason.CONNECT_FAILED);
+            assertThat(edge.relay.suspects()).isEmpty();
         }
     }
 }

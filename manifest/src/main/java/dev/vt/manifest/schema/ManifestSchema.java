@@ -410,6 +410,11 @@ public final class ManifestSchema {
     private static final KnownKey SCHEDULE_TIMEOUT =
             key("schedule_timeout_seconds", TASK_SECONDS, "Time limit of one scheduled run. Defaults to 3600.");
 
+    private static final KnownKey SLEEP_AFTER = key(
+            "sleep_after",
+            new IntegerShape(0, 604_800),
+            "Idle time after which an instance sleeps until the next connection, such as \"5m\". Defaults to 0, which means never.");
+
     private static final KnownKey PROCESSES = key(
                     "processes",
                     new MapShape(
@@ -447,6 +452,7 @@ public final class ManifestSchema {
                                             .outsideGroupHash(),
                                     RESOURCES,
                                     SCALING.outsideGroupHash(),
+                                    SLEEP_AFTER,
                                     RESTART,
                                     PORTS,
                                     HEALTH,
@@ -635,6 +641,7 @@ public final class ManifestSchema {
                 SCHEDULE_TIMEOUT,
                 RESOURCES,
                 SCALING,
+                SLEEP_AFTER,
                 HEALTH,
                 PLACEMENT,
                 PROCESS_DEPLOY);

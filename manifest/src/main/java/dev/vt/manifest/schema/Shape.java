@@ -124,7 +124,7 @@ public sealed interface Shape {
 
         /** Whether the key is a number of seconds, which may also be written as a duration such as {@code "5m"}. */
         public boolean isDuration() {
-            return name.endsWith("_seconds");
+            return name.endsWith("_seconds") || name.endsWith("_after");
         }
 
         /** Returns the name in normalized JSON, which includes the unit. */

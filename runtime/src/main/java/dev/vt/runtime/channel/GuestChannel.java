@@ -82,6 +82,16 @@ public interface GuestChannel extends AutoCloseable {
     void syncClock();
 
     /**
+     * Corrects the guest's clock and waits until that is done.
+     *
+     * @throws ChannelException {@code LOST} if there is no reply
+     */
+    void correctClock() throws InterruptedException;
+
+    /** @throws ChannelException {@code LOST} if there is no reply */
+    GuestActivity activity(Duration timeout) throws InterruptedException;
+
+    /**
      * Asks init to flush and freeze a volume's file system. It stays frozen until {@link #thaw}, or until init thaws it
      * after {@code thawAfter}.
      *

@@ -64,8 +64,12 @@ final class GuestClock {
         }
     }
 
-    /** @param resumed whether the guest may have been paused, so that an imprecise correction is better than none */
-    void correct(boolean resumed) throws InterruptedException {
+    /**
+     * Runs one correction at a time, because two would apply the same offset twice.
+     *
+     * @param resumed whether the guest may have been paused, so that an imprecise correction is better than none
+     */
+    synchronized void correct(boolean resumed) throws InterruptedException {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             long before = host.millis();
             JsonNode reading = guest.ask(Json.object().put("type", "clock_read"));

@@ -209,6 +209,17 @@ final class HostChannel implements GuestChannel {
     }
 
     @Override
+    public void correctClock() throws InterruptedException {
+        clock.correct(true);
+    }
+
+    @Override
+    public GuestActivity activity(Duration timeout) throws InterruptedException {
+        JsonNode answer = link.messages().request(Json.object().put("type", "activity"), timeout);
+        return GuestActivity.of(answer.path("detail").asText());
+    }
+
+    @Override
     public boolean freeze(String fsUuid, Duration thawAfter, Duration timeout) throws InterruptedException {
         ObjectNode document =
                 Json.object().put("type", "fs_freeze").put("volume", fsUuid).put("timeout_ms", thawAfter.toMillis());

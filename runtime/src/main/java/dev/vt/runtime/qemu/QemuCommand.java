@@ -30,6 +30,7 @@ final class QemuCommand {
     static final int HOT_DISKS = 8;
 
     private static final int FIRST_DISK_FD = 5;
+    private static final List<String> NO_ANNOUNCEMENTS = List.of("-global", "migration.announce-rounds=0");
     private static final String FILES_MONITOR = "unix:" + FILES_SOCKET + ",server=on,wait=off";
 
     /**
@@ -150,6 +151,13 @@ final class QemuCommand {
         return List.copyOf(argv);
     }
 
+    /** Like {@link #incoming}, for a guest that returns to its own tap and need not announce itself. */
+    static List<String> waking(String binary, VmSpec spec, Accelerator accelerator) {
+        List<String> argv = new ArrayList<>(incoming(binary, spec, accelerator));
+        argv.addAll(NO_ANNOUNCEMENTS);
+        return List.copyOf(argv);
+    }
+
     /** Returns the command line with a CPU that lacks exactly these features of the host's. */
     static List<String> hiding(List<String> argv, Accelerator accelerator, List<String> features) {
         List<String> changed = new ArrayList<>(argv);
@@ -174,7 +182,7 @@ final class QemuCommand {
     /** QEMU 7.2 has no {@code file:} URI. {@code fd:} on a plain file is deprecated since 9.1 and fails in 11. */
     private static void addState(List<String> argv, QemuVersion version) {
         // Disables the five network announcements after a restore, since no peer knows the guest yet.
-        argv.addAll(List.of("-global", "migration.announce-rounds=0"));
+        argv.addAll(NO_ANNOUNCEMENTS);
         argv.addAll(
                 version.isAtLeast(9, 1)
                         ? List.of("-add-fd", "fd=3,set=" + STATE_SET, "-incoming", STATE_URI)

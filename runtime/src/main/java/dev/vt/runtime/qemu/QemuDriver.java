@@ -24,6 +24,8 @@ import dev.vt.runtime.host.ProcessIdentity;
 import dev.vt.runtime.host.TscFrequency;
 import dev.vt.runtime.qemu.VmProcesses.Machine;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +54,7 @@ public final class QemuDriver implements VmDriver {
     private final OptionalLong tscKhz;
     private final Machines machines;
     private final MigrationStreams streams;
+    private final Suspension suspension;
     private final QemuSelfTest selfTest;
     private final QemuTemplates templates;
     private final Map<Path, KernelBundle> bundles = new ConcurrentHashMap<>();
@@ -64,6 +67,7 @@ public final class QemuDriver implements VmDriver {
         try {
             this.machines = new Machines(config);
             this.streams = new MigrationStreams(machines);
+            this.suspension = new Suspension(config.binary(), machines, streams);
             this.templates = new QemuTemplates(config.templateDir(), this, streams);
         } catch (IOException e) {
             throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be created", e);
@@ -337,6 +341,16 @@ public final class QemuDriver implements VmDriver {
         Machine machine =
                 new Machine(continuing(guest, argv), snapshot.directory().resolve(STATE), firmware(spec));
         streams.restore(spec, shape(spec), guest, machine);
+    }
+
+    @Override
+    public void suspend(String vmId, OutputStream state) throws IOException, InterruptedException {
+        suspension.write(machines.require(vmId, Phase.RUNNING), selfTest.accelerator(), state);
+    }
+
+    @Override
+    public void wake(String vmId, InputStream state) throws IOException, InterruptedException {
+        suspension.read(vmId, selfTest.accelerator(), state);
     }
 
     @Override

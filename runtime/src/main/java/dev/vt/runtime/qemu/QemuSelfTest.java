@@ -114,6 +114,7 @@ final class QemuSelfTest {
                 Capability.STATS,
                 Capability.FULL_SNAPSHOT,
                 Capability.DISK_SNAPSHOT,
+                Capability.SUSPEND,
                 Capability.CLONE,
                 Capability.GROW_DISK,
                 Capability.LIVE_MIGRATION);

@@ -195,6 +195,14 @@ final class QemuVm {
         }
     }
 
+    /** Waits until the VM can be resumed after {@link #save}. QEMU reports the result slightly earlier. */
+    void awaitSaveEnded() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + Timeouts.EXIT.toNanos();
+        while (status(Timeouts.VMM).equals("finish-migrate") && System.nanoTime() < deadline) {
+            Thread.sleep(2);
+        }
+    }
+
     /** Executes a monitor command for the VM's owner. */
     JsonNode execute(String command, ObjectNode arguments) throws IOException {
         synchronized (commands) {

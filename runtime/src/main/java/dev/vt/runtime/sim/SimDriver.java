@@ -7,6 +7,7 @@ import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.Capability;
 import dev.vt.runtime.DriverFacts;
 import dev.vt.runtime.Migration;
+import dev.vt.runtime.SavedVm;
 import dev.vt.runtime.SnapshotWriter;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
@@ -21,6 +22,8 @@ import dev.vt.runtime.host.FileTrees;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -310,6 +313,21 @@ public final class SimDriver implements VmDriver {
             host.vms().remove(spec.id());
             throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM could not be received", e);
         }
+    }
+
+    @Override
+    public void suspend(String vmId, OutputStream state) throws IOException {
+        pause(vmId);
+        host.script().play("suspend", vmId);
+        SimVm vm = require(vmId);
+        state.write(Json.bytes(vm.guest().save().set("vm", new SavedVm(vm.spec(), -1).toJson())));
+    }
+
+    @Override
+    public void wake(String vmId, InputStream state) throws IOException {
+        host.script().play("wake", vmId);
+        JsonNode memory = Json.parse(state.readAllBytes());
+        load(SavedVm.fromJson(memory.path("vm")).spec(), memory);
     }
 
     @Override

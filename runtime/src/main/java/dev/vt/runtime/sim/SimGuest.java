@@ -252,7 +252,13 @@ final class SimGuest {
                         .put("ok", true)
                         .put("detail", Long.toString(System.currentTimeMillis())));
             }
-            case "hold", "fs_grow" ->
+            case "activity" ->
+                sendMessage(Json.object()
+                        .put("type", "ack")
+                        .put("id", document.path("id").asLong())
+                        .put("ok", true)
+                        .put("detail", execs.isEmpty() ? "idle" : "session"));
+            case "hold", "fs_grow", "listener" ->
                 sendMessage(Json.object()
                         .put("type", "ack")
                         .put("id", document.path("id").asLong())

@@ -15,6 +15,7 @@ record MissingCapability(String ability, String fix) {
             case "live_migration" -> new MissingCapability("receive running VMs", "enable the qemu driver");
             case "data_disks" -> new MissingCapability("attach data disks", "upgrade vt");
             case "vm_backups" -> new MissingCapability("back up and restore VMs", "upgrade vt");
+            case "sleep" -> new MissingCapability("run processes with sleep_after", "upgrade vt");
             case "tasks" -> new MissingCapability("run tasks", "upgrade vt");
             default -> new MissingCapability("provide " + capability, "enable a driver with that capability");
         };

@@ -2,6 +2,7 @@ package dev.vt.scheduler.placement;
 
 import dev.vt.scheduler.view.FreeAddresses;
 import dev.vt.scheduler.view.NodeView;
+import dev.vt.scheduler.view.PooledMemory;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.SchedulerConfig;
 import dev.vt.scheduler.view.Snapshot;
@@ -28,6 +29,7 @@ final class NodeTable {
     /** A counter per node, which must be cleared after use. */
     final int[] sameGroup;
 
+    private final PooledMemory[] sleepPools;
     private final int[] addressRange;
     private final long[] addressNext;
     private final Map<String, Domains> domains = new HashMap<>();
@@ -45,6 +47,7 @@ final class NodeTable {
         healthPart = new int[count];
         unstable = new boolean[count];
         sameGroup = new int[count];
+        sleepPools = nodes.stream().map(NodeView::sleepPool).toArray(PooledMemory[]::new);
         addressRange = new int[count];
         addressNext = new long[count];
         for (int i = 0; i < count; i++) {
@@ -84,8 +87,16 @@ final class NodeTable {
         return free.address(number);
     }
 
-    void take(int node, Resources reserved) {
-        memoryUsed[node] += reserved.memoryBytes();
+    /** Returns the free memory that an instance of this size takes from a node. */
+    long memoryNeeded(int node, long bytes, boolean sleeps) {
+        return sleeps ? sleepPools[node].growth(bytes) : bytes;
+    }
+
+    void take(int node, Resources reserved, boolean sleeps) {
+        memoryUsed[node] += memoryNeeded(node, reserved.memoryBytes(), sleeps);
+        if (sleeps) {
+            sleepPools[node] = sleepPools[node].plus(reserved.memoryBytes());
+        }
         cpuUsed[node] += reserved.cpuMillis();
         diskUsed[node] += reserved.diskBytes();
         instances[node]++;

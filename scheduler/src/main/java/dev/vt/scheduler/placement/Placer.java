@@ -86,7 +86,7 @@ public final class Placer {
 
     private Placement.Placed take(GroupView group, Placement.Placed placed) {
         int node = snapshot.nodeIndex(placed.nodeId());
-        table.take(node, placed.reserved());
+        table.take(node, placed.reserved(), group.spec() != null && group.spec().sleeps());
         quotas.take(group.orgId(), placed.reserved());
         added.computeIfAbsent(group.key(), key -> new ArrayList<>(2)).add(node);
         return new Placement.Placed(

@@ -39,6 +39,7 @@ final class Ranking implements AutoCloseable {
     private final NodeTable table;
     private final Candidates from;
     private final Resources asked;
+    private final boolean sleeps;
     private final Weights weights;
     private final NodeTable.Domains domains;
     private final List<Integer> own;
@@ -64,6 +65,7 @@ final class Ranking implements AutoCloseable {
         this.table = table;
         this.from = from;
         this.asked = spec.resources();
+        this.sleeps = spec.sleeps();
         this.weights = Weights.of(spec.strategy());
         this.domains = table.domains(spec.placement().spreadBy());
         this.own = own;
@@ -206,7 +208,8 @@ final class Ranking implements AutoCloseable {
     }
 
     private long memory(int candidate) {
-        return asked.memoryBytes() + from.overheadBytes()[candidate];
+        return table.memoryNeeded(
+                from.nodes()[candidate], asked.memoryBytes() + from.overheadBytes()[candidate], sleeps);
     }
 
     private long freeMemory(int node) {

@@ -31,6 +31,9 @@ public record GroupSpec(
         List<String> volumeIds,
         int stopGraceSeconds,
         boolean secretsMissing) {
+    /** The capability that a process with {@code sleep_after} requires. */
+    public static final String SLEEP = "sleep";
+
     public GroupSpec {
         architectures = List.copyOf(architectures);
         capabilities = List.copyOf(capabilities);
@@ -39,5 +42,10 @@ public record GroupSpec(
 
     public boolean inPlace() {
         return !volumeIds.isEmpty();
+    }
+
+    /** Whether its instances share the sleep pool of their node. */
+    public boolean sleeps() {
+        return capabilities.contains(SLEEP);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
  * @param labels with {@code arch}, {@code region} and {@code zone} where known
  * @param drivers in the node's order of preference; empty if it cannot run anything
  * @param physical the machine's total resources
- * @param used the sum over instances and VMs not yet reported stopped, including overhead
+ * @param used the sum over instances and VMs not yet reported stopped, including overhead; those that may sleep count as their pool
  * @param instances the number of those instances and VMs
  * @param bootFailures the boot failures of its instances in the last 10 min
  */
@@ -36,7 +36,8 @@ public record NodeView(
         Resources used,
         int instances,
         int bootFailures,
-        FreeAddresses addresses) {
+        FreeAddresses addresses,
+        PooledMemory sleepPool) {
     public NodeView {
         labels = Map.copyOf(labels);
         drivers = List.copyOf(drivers);
@@ -75,7 +76,8 @@ public record NodeView(
                 newUsed,
                 newInstances,
                 bootFailures,
-                addresses);
+                addresses,
+                sleepPool);
     }
 
     /** Whether new instances may be placed on it. */

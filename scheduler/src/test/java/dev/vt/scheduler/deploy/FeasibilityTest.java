@@ -7,6 +7,7 @@ import dev.vt.scheduler.view.LabelTerm;
 import dev.vt.scheduler.view.NodeHealth;
 import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
+import dev.vt.scheduler.view.PooledMemory;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.SchedulerConfig;
 import java.util.List;
@@ -43,7 +44,8 @@ class FeasibilityTest {
                 physical,
                 1,
                 0,
-                FreeAddresses.NONE);
+                FreeAddresses.NONE,
+                PooledMemory.UNSHARED);
     }
 
     private static Feasibility.Demand demand(String arch, long memoryMib, long diskMib, String... require) {

@@ -7,6 +7,7 @@ import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.Policy;
 import dev.vt.scheduler.view.PolicyRule;
+import dev.vt.scheduler.view.PooledMemory;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.SchedulerConfig;
 import dev.vt.scheduler.view.Strategy;
@@ -39,7 +40,8 @@ final class Clusters {
                 Resources.NONE,
                 0,
                 0,
-                new FreeAddresses("fd00::/80", List.of(new FreeAddresses.Range(1, 1000))));
+                new FreeAddresses("fd00::/80", List.of(new FreeAddresses.Range(1, 1000))),
+                PooledMemory.UNSHARED);
     }
 
     static NodeView node(String id, long memoryGib) {

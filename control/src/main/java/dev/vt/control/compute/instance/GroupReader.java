@@ -177,7 +177,7 @@ public final class GroupReader {
                 row.facts.deployId(),
                 null,
                 architectures(found),
-                List.of(),
+                process.sleepAfterSeconds() > 0 ? List.of(GroupSpec.SLEEP) : List.of(),
                 resources(process),
                 placement(process.placement(), policy),
                 policy.strategyOr(defaultStrategy.get()),

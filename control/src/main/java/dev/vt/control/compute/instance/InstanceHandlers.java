@@ -34,8 +34,11 @@ public final class InstanceHandlers {
     private final StateReader state;
     private final Envs envs;
     private final Instances instances;
+    private final SleepReports sleep;
 
-    public InstanceHandlers(Mutations mutations, StateReader state, Envs envs, Instances instances) {
+    public InstanceHandlers(
+            Mutations mutations, StateReader state, Envs envs, Instances instances, SleepReports sleep) {
+        this.sleep = sleep;
         this.mutations = mutations;
         this.state = state;
         this.envs = envs;
@@ -71,7 +74,7 @@ public final class InstanceHandlers {
                     .page(
                             call,
                             handle,
-                            (row, context) -> RecordJson.write(InstanceResponse.of(Instance.of(row), outages)));
+                            (row, context) -> RecordJson.write(InstanceResponse.of(Instance.of(row), outages, sleep)));
         });
     }
 
@@ -110,6 +113,6 @@ public final class InstanceHandlers {
     }
 
     private ObjectNode show(Instance instance) {
-        return RecordJson.write(InstanceResponse.of(instance, state.read(NodeOutage::all)));
+        return RecordJson.write(InstanceResponse.of(instance, state.read(NodeOutage::all), sleep));
     }
 }

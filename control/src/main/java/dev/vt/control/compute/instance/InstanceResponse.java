@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.ALWAYS;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.api.node.SleepStatus;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.scheduler.view.DesiredState;
@@ -39,6 +40,7 @@ record InstanceResponse(
         @JsonInclude(ALWAYS) @Nullable String bootId,
         int restartCount,
         @JsonInclude(ALWAYS) @Nullable Integer exitCode,
+        @Nullable SleepStatus sleep,
         Desired desired,
         Actual actual,
         List<Condition> conditions) {
@@ -61,7 +63,7 @@ record InstanceResponse(
             @JsonInclude(ALWAYS) @Nullable String detail,
             Instant since) {}
 
-    static InstanceResponse of(Instance instance, Map<String, NodeOutage> outages) {
+    static InstanceResponse of(Instance instance, Map<String, NodeOutage> outages, SleepReports sleep) {
         String status = instance.status().word();
         String reasonCode = instance.statusReason() != null ? instance.statusReason() : instance.desiredReason();
         String detail = instance.detail();
@@ -92,6 +94,7 @@ record InstanceResponse(
                 instance.bootId().isEmpty() ? null : instance.bootId(),
                 instance.restartCount(),
                 instance.exitCode(),
+                ready ? sleep.of(instance).orElse(null) : null,
                 new Desired(instance.desired(), instance.desiredReason(), instance.desiredSince()),
                 new Actual(instance.status(), instance.statusReason(), instance.statusSince()),
                 List.of(new Condition(

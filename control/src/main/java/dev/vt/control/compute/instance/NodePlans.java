@@ -64,6 +64,12 @@ public final class NodePlans implements Sources.Assignments {
                 .toList();
     }
 
+    @Override
+    public long sleepPoolBytes(String nodeId) {
+        return state.read(handle -> new SleepPools(processes).of(handle, nodeId))
+                .reservedBytes();
+    }
+
     private List<Row> rows(Handle handle, String nodeId) {
         record Owners(String orgId, String appId) {}
         List<Owners> owners = handle.createQuery(

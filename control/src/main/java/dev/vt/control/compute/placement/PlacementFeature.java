@@ -12,6 +12,8 @@ import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.compute.instance.NodePlans;
 import dev.vt.control.compute.instance.PlacementProjection;
 import dev.vt.control.compute.instance.ScheduledProcesses;
+import dev.vt.control.compute.instance.SleepPools;
+import dev.vt.control.compute.instance.SleepReports;
 import dev.vt.control.compute.instance.VolumeLookup;
 import dev.vt.control.compute.policy.SchedulerSettings;
 import dev.vt.control.compute.reservation.AddressLeaks;
@@ -82,16 +84,19 @@ public final class PlacementFeature implements Feature {
         this.snapshots = new SnapshotReader(processes, settings, volumeLookup, vmLookup, deployLookup, conditions);
         this.nodePlans = new NodePlans(
                 state, processes, commands::open, () -> settings.get().edgeDrainDelay());
-        this.tasks = new TaskInstances(state, snapshots, processes, settings);
+        SleepPools pools = new SleepPools(processes);
+        MemoryGuard memory = new MemoryGuard(
+                () -> state.read(vmLookup::incoming), nodeId -> state.read(handle -> pools.of(handle, nodeId)));
+        this.tasks = new TaskInstances(state, snapshots, processes, settings, memory);
         this.scheduled = new ScheduledProcesses(state, processes);
         this.members = new EnvMembers(processes);
-        MemoryGuard memory = new MemoryGuard(() -> state.read(vmLookup::incoming));
+        SleepReports sleep = new SleepReports(state, heartbeats);
         this.vms = new VmPlacements(state, snapshots, settings, vmLookup, memory);
         this.instancePlacements = new InstancePlacements(state, snapshots, settings, clock);
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);
-        this.handlers = new PlacementHandlers(envs, statuses, scheduled);
-        this.instanceHandlers = new InstanceHandlers(mutations, state, envs, instances);
+        this.handlers = new PlacementHandlers(envs, statuses, scheduled, sleep);
+        this.instanceHandlers = new InstanceHandlers(mutations, state, envs, instances, sleep);
         this.addresses = new IpamHandlers(mutations, state, new AddressLeaks(state, heartbeats), clock);
         this.scheduler = new SchedulerReconciler(state, snapshots, system, clock, ids, settings, memory);
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.compute.instance.ScheduledProcesses;
+import dev.vt.control.compute.instance.SleepReports;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -22,8 +23,10 @@ final class PlacementHandlers {
     private final Envs envs;
     private final GroupStatuses statuses;
     private final ScheduledProcesses scheduled;
+    private final SleepReports sleep;
 
-    PlacementHandlers(Envs envs, GroupStatuses statuses, ScheduledProcesses scheduled) {
+    PlacementHandlers(Envs envs, GroupStatuses statuses, ScheduledProcesses scheduled, SleepReports sleep) {
+        this.sleep = sleep;
         this.envs = envs;
         this.statuses = statuses;
         this.scheduled = scheduled;
@@ -52,6 +55,9 @@ final class PlacementHandlers {
                         entry.processType(),
                         (name, process) ->
                                 process.put("schedule", entry.schedule().expression())));
+        sleep.sleeping(env.id())
+                .forEach((type, count) ->
+                        processes.computeIfPresent(type, (name, process) -> process.put("sleeping", count)));
         return List.copyOf(processes.values());
     }
 

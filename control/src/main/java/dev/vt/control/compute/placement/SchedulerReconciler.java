@@ -24,6 +24,8 @@ import dev.vt.scheduler.Plan;
 import dev.vt.scheduler.Planner;
 import dev.vt.scheduler.view.DesiredState;
 import dev.vt.scheduler.view.GroupKey;
+import dev.vt.scheduler.view.GroupSpec;
+import dev.vt.scheduler.view.GroupView;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,7 +128,12 @@ final class SchedulerReconciler implements Reconciler {
             GroupFacts facts = Objects.requireNonNull(input.groups().get(batch.getKey()));
             List<Action> actions = batch.getValue()
                     .subList(0, Math.min(MAX_ACTIONS, batch.getValue().size()));
-            switch (append(facts, actions)) {
+            boolean sleeps = input.snapshot()
+                    .group(batch.getKey())
+                    .map(GroupView::spec)
+                    .filter(GroupSpec::sleeps)
+                    .isPresent();
+            switch (append(facts, actions, sleeps)) {
                 case SystemMutations.Outcome.Applied applied -> {
                     changed += actions.size();
                     log(actions);
@@ -166,7 +173,7 @@ final class SchedulerReconciler implements Reconciler {
                 .orElse(PERIOD);
     }
 
-    private SystemMutations.Outcome append(GroupFacts facts, List<Action> actions) {
+    private SystemMutations.Outcome append(GroupFacts facts, List<Action> actions, boolean sleeps) {
         int[] attempts = {0};
         return mutations.asSystem("scheduler", draft -> {
             if (attempts[0]++ > 0) {
@@ -175,19 +182,21 @@ final class SchedulerReconciler implements Reconciler {
             }
             draft.require(facts.unchanged());
             requireQuota(draft, facts, actions);
-            requireMemory(draft, actions);
+            requireMemory(draft, actions, sleeps);
             actions.forEach(action -> add(draft, facts, action));
         });
     }
 
-    private void requireMemory(Draft draft, List<Action> actions) {
+    private void requireMemory(Draft draft, List<Action> actions, boolean sleeps) {
+        List<Action.Allocate> allocations = new ArrayList<>();
         Map<String, Long> bytesByNode = new TreeMap<>();
         for (Action action : actions) {
             if (action instanceof Action.Allocate allocate) {
                 bytesByNode.merge(allocate.nodeId(), allocate.reserved().memoryBytes(), Long::sum);
+                allocations.add(allocate);
             }
         }
-        memory.preconditions(bytesByNode).forEach(draft::require);
+        memory.preconditions(bytesByNode, sleeps ? allocations : List.of()).forEach(draft::require);
     }
 
     /**

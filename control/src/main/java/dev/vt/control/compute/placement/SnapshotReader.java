@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.compute.instance.DeployLookup;
 import dev.vt.control.compute.instance.GroupReader;
 import dev.vt.control.compute.instance.InstanceQueries;
+import dev.vt.control.compute.instance.SleepPools;
 import dev.vt.control.compute.instance.VolumeLookup;
 import dev.vt.control.compute.policy.Policies;
 import dev.vt.control.compute.policy.SchedulerSettings;
@@ -21,6 +22,7 @@ import dev.vt.scheduler.view.NodeHealth;
 import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.OrgView;
+import dev.vt.scheduler.view.PooledMemory;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.RespreadView;
 import dev.vt.scheduler.view.Snapshot;
@@ -31,6 +33,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +44,7 @@ public final class SnapshotReader {
     private static final Duration BOOT_FAILURE_WINDOW = Duration.ofMinutes(10);
 
     private final GroupReader groupReader;
+    private final SleepPools sleepPools;
     private final DeployLookup deploys;
     private final SchedulerSettings settings;
     private final VolumeLookup volumes;
@@ -60,6 +64,7 @@ public final class SnapshotReader {
         this.deploys = deploys;
         this.groupReader = new GroupReader(processes, volumes, settings::strategy);
         this.settings = settings;
+        this.sleepPools = new SleepPools(processes);
     }
 
     /** Reads every group of the cluster. */
@@ -150,9 +155,16 @@ public final class SnapshotReader {
         Map<String, Integer> bootFailures = InstanceQueries.bootFailuresByNode(handle, now.minus(BOOT_FAILURE_WINDOW));
         Map<String, Resources> incoming = vms.incoming(handle);
         Map<String, List<String>> held = Reservations.heldAddresses(handle, usage.values());
-        return Nodes.all(handle).stream()
+        List<Node> all = Nodes.all(handle);
+        Map<String, PooledMemory> pools = sleepPools.of(handle, all);
+        return all.stream()
                 .flatMap(node -> Stream.ofNullable(usage.get(node.id()))
-                        .map(used -> node(node, used, bootFailures.getOrDefault(node.id(), 0), held)))
+                        .map(used -> node(
+                                node,
+                                used,
+                                bootFailures.getOrDefault(node.id(), 0),
+                                held,
+                                Objects.requireNonNull(pools.get(node.id())))))
                 .map(node -> incoming.containsKey(node.id()) ? node.plus(incoming.get(node.id()), 1) : node)
                 .toList();
     }
@@ -178,7 +190,12 @@ public final class SnapshotReader {
                 .toList();
     }
 
-    private NodeView node(Node node, Reservations.OnNode usage, int bootFailures, Map<String, List<String>> held) {
+    private NodeView node(
+            Node node,
+            Reservations.OnNode usage,
+            int bootFailures,
+            Map<String, List<String>> held,
+            PooledMemory sleepPool) {
         JsonNode inventory = node.inventoryJson();
         String arch = inventory.path("arch").asText();
         Map<String, String> labels = new HashMap<>(node.labels());
@@ -203,9 +220,10 @@ public final class SnapshotReader {
                         inventory.path("cpu_millis").asLong(),
                         inventory.path("memory_bytes").asLong(),
                         inventory.path("disk_bytes").asLong()),
-                usage.reserved(),
+                usage.reserved().minus(new Resources(0, sleepPool.savedBytes(), 0)),
                 usage.instances(),
                 bootFailures,
-                AddressBlocks.from(node.overlayIpv6(), usage.nextAddress(), held));
+                AddressBlocks.from(node.overlayIpv6(), usage.nextAddress(), held),
+                sleepPool);
     }
 }

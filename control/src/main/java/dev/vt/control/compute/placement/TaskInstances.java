@@ -57,8 +57,15 @@ public final class TaskInstances {
     private final SnapshotReader snapshots;
     private final EffectiveProcess processes;
     private final SchedulerSettings settings;
+    private final MemoryGuard memory;
 
-    TaskInstances(StateReader state, SnapshotReader snapshots, EffectiveProcess processes, SchedulerSettings settings) {
+    TaskInstances(
+            StateReader state,
+            SnapshotReader snapshots,
+            EffectiveProcess processes,
+            SchedulerSettings settings,
+            MemoryGuard memory) {
+        this.memory = memory;
         this.state = state;
         this.snapshots = snapshots;
         this.processes = processes;
@@ -124,8 +131,8 @@ public final class TaskInstances {
         String id = draft.newId("inst");
         AggregateKey key = Instances.key(id);
         Resources reserved = placed.reserved();
+        memory.preconditions(Map.of(placed.nodeId(), reserved.memoryBytes())).forEach(draft::require);
         draft.expect(key, 0)
-                .require(new Precondition.Capacity(placed.nodeId(), reserved.memoryBytes()))
                 .require(
                         new Precondition.Claim(Instances.ADDRESS_SCOPE, placed.address(), key),
                         ErrorCode.ADDRESS_IN_USE,

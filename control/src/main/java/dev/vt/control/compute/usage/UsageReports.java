@@ -34,7 +34,7 @@ final class UsageReports {
             @Nullable Long cpuMillisUsed,
             @Nullable Long memoryBytes) {
         private static final Set<String> PHASES_WITHOUT_GUEST =
-                Set.of("allocated", "preparing", "backoff", "failed", "stopped");
+                Set.of("allocated", "preparing", "sleeping", "backoff", "failed", "stopped");
 
         /** An agent continues to report the last numbers of a guest that has exited. */
         boolean hasGuest() {

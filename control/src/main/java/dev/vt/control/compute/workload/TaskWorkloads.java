@@ -44,6 +44,7 @@ public final class TaskWorkloads {
                 process.placement(),
                 process.deploy(),
                 process.pullAlways(),
+                0,
                 process.settings());
         return new EffectiveProcess.Found(
                 task, found.imageRef(), found.imageDigest(), found.platforms(), found.manifestHash());

@@ -117,7 +117,8 @@ public final class WorkloadSpecs {
                                 : process.restart().maxRetries(),
                         process.restart().backoffSeconds(),
                         !process.stopSignalFromImage()
-                                && process.stop().signal().equals("TERM")),
+                                && process.stop().signal().equals("TERM"),
+                        process.sleepAfterSeconds()),
                 new WorkloadSpec.Boot(instance.driver(), null, "snapshot"),
                 startup(found));
     }

@@ -315,7 +315,8 @@ final class NodeStreams implements NodeLinks {
                 Map<String, Integer> logDays,
                 List<String> unredactedLogs,
                 List<NodePlan.LogForwarder> logForwarders,
-                @Nullable String kernelBundle) {}
+                @Nullable String kernelBundle,
+                long sleepPoolBytes) {}
 
         PlanSnapshots(String nodeId, long nodeCursor) {
             this.nodeId = nodeId;
@@ -340,7 +341,8 @@ final class NodeStreams implements NodeLinks {
                     assignments.logDays(),
                     assignments.unredactedLogs(),
                     assignments.logForwarders(),
-                    assignments.kernelBundle().orElse(null));
+                    assignments.kernelBundle().orElse(null),
+                    assignments.sleepPoolBytes(nodeId));
             if (!sent.offer(now, cursor, state.head())) {
                 return Optional.empty();
             }
@@ -363,7 +365,8 @@ final class NodeStreams implements NodeLinks {
                     now.logDays(),
                     now.unredactedLogs(),
                     now.logForwarders(),
-                    now.kernelBundle());
+                    now.kernelBundle(),
+                    now.sleepPoolBytes());
             log.debug(
                     "plan sent node={} plan={} cursor={} instances={}",
                     nodeId,

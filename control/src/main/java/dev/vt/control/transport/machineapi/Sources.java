@@ -32,7 +32,6 @@ public final class Sources {
     private Sources() {}
 
     /** Supplies the instances assigned to a node, and related plan settings. */
-    @FunctionalInterface
     public interface Assignments {
         /**
          * Returns the assignments ordered by instance id, from one snapshot of the views. Equal views give equal lists.
@@ -48,6 +47,9 @@ public final class Sources {
         default List<String> unredactedLogs() {
             return List.of();
         }
+
+        /** Returns the memory that the node's instances with {@code sleep_after} share. */
+        long sleepPoolBytes(String nodeId);
 
         /** Returns the kernel bundle for new guests, or empty if each node uses its own. */
         default Optional<String> kernelBundle() {

@@ -8,6 +8,7 @@ import dev.vt.scheduler.view.NodeHealth;
 import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.Policy;
+import dev.vt.scheduler.view.PooledMemory;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.SchedulerConfig;
 import dev.vt.scheduler.view.Strategy;
@@ -43,7 +44,8 @@ class DrainPlannerTest {
                 Resources.NONE,
                 0,
                 0,
-                new FreeAddresses("fd00::/80", List.of(new FreeAddresses.Range(1, 9))));
+                new FreeAddresses("fd00::/80", List.of(new FreeAddresses.Range(1, 9))),
+                PooledMemory.UNSHARED);
     }
 
     private static MovableVm vm(

@@ -34,6 +34,7 @@ import java.util.List;
  * @param rebalanceGainPercent the minimum score improvement that justifies a move
  * @param rebalanceRest how long the rebalancer leaves a VM alone after any migration
  * @param rebalanceMoves the number of running migrations in the cluster at which the rebalancer starts no more
+ * @param sleepPoolPercent the percentage of a node's allocatable memory that its instances with sleep_after share
  */
 public record SchedulerSection(
         @Key(
@@ -90,7 +91,8 @@ public record SchedulerSection(
 
         @Key(value = 6, max = 720, unit = Unit.HOURS) Duration rebalanceRest,
 
-        @Key(value = 2, min = 1, max = 100) int rebalanceMoves) {
+        @Key(value = 2, min = 1, max = 100) int rebalanceMoves,
+        @Key(value = 50, min = 1, max = 100) int sleepPoolPercent) {
     public SchedulerSection {
         driverOrder = List.copyOf(driverOrder);
     }
