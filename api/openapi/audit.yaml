@@ -29,6 +29,20 @@ paths:
         - $ref: "#/components/parameters/UntilEventId"
       responses:
         "200": { $ref: "#/components/responses/AuditExport" }
+  /v1/audit/key:
+    get:
+      operationId: audit.key
+      summary: Get the public key that verifies audit exports
+      responses:
+        "200":
+          description: The Ed25519 key, as X.509 SubjectPublicKeyInfo in base64
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [public_key]
+                properties:
+                  public_key: { type: string }
 components:
   parameters:
     UntilEventId:
@@ -41,7 +55,8 @@ components:
       description: >
         Objects with the fields type and ts. A record has event (the envelope, including chain_hash) and previous_hash (the chain hash of the
         preceding event). chain_hash is the SHA-256 of previous_hash and the RFC 8785 form of the event without chain_hash. The last object
-        is head, with event_id and its chain_hash; an export without it is incomplete.
+        is head, with event_id and its chain_hash; an export without it is incomplete. A record also has number and previous_audit_hash, which chain
+        the records of this log. The head also has log, last_number, audit_hash, content_hash, public_key and signature, which covers every line.
       content:
         text/event-stream:
           schema: { type: string }

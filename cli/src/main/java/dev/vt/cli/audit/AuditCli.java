@@ -17,5 +17,10 @@ public final class AuditCli implements CommandProvider {
                 .example("Show the latest denied requests", "vt audit query --decision deny --limit 20");
         audit.add("export", AuditExportCommand::new)
                 .example("Save an org's audit log", "vt audit export --org acme > audit.ndjson");
+        audit.add("key", AuditKeyCommand::new);
+        audit.add("verify", AuditVerifyCommand::new)
+                .example(
+                        "Check an export against the previous one",
+                        "vt audit verify june.ndjson --key KEY --previous may.ndjson");
     }
 }

@@ -1,21 +1,16 @@
 package dev.vt.cli.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.error.AccessLoss;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
-import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
-import dev.vt.kernel.CanonicalJson;
-import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.audit.ExportVerificationException;
+import dev.vt.kernel.audit.ExportVerifier;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,7 +19,7 @@ import picocli.CommandLine.Option;
  * {@code vt audit export}: prints the audit log as NDJSON with its hash chain. Each record is verified before it is
  * printed, and an export without its final line fails.
  */
-@Command(name = "export", description = "Export the audit log as JSON lines with verified hashes, oldest first")
+@Command(name = "export", description = "Export the audit log as signed JSON lines, oldest first")
 final class AuditExportCommand extends VtCommand {
     @Option(
             names = "--cluster",
@@ -36,6 +31,8 @@ final class AuditExportCommand extends VtCommand {
 
     @Option(names = "--until", paramLabel = "EVENT", description = "Only records up to this event ID (default: all)")
     private @Nullable Long until;
+
+    private final ExportVerifier verifier = new ExportVerifier(null);
 
     private boolean complete;
 
@@ -50,18 +47,19 @@ final class AuditExportCommand extends VtCommand {
         try {
             session.api().stream(path, "exporting the audit log", line -> {
                 switch (line.str("type")) {
-                    case "record" -> check(line);
                     case "head" -> complete = true;
                     case "end" ->
                         throw incomplete(AccessLoss.of(line.str("reason"))
                                 .map(AccessLoss::cause)
                                 .orElse(line.str("reason")));
                     default -> {
-                        // A line type added by a newer server.
+                        // A record, or a line type added by a newer server.
                     }
                 }
-                session.out().println(JsonWriter.line(line));
-                return !session.out().checkError();
+                String text = JsonWriter.line(line);
+                check(text);
+                session.out().println(text);
+                return !complete && !session.out().checkError();
             });
         } catch (IOException e) {
             throw new CliException(CliError.network("the export was interrupted: " + e.getMessage()));
@@ -72,20 +70,12 @@ final class AuditExportCommand extends VtCommand {
         return 0;
     }
 
-    private static void check(Doc record) {
-        ObjectNode event =
-                (ObjectNode) Json.parse(JsonWriter.line(record.get("event")).getBytes(StandardCharsets.UTF_8));
-        String claimed = event.path("chain_hash").asText();
-        event.remove("chain_hash");
-        MessageDigest digest = Digests.newSha256();
-        digest.update(HexFormat.of().parseHex(record.str("previous_hash")));
-        if (!HexFormat.of().formatHex(digest.digest(CanonicalJson.bytes(event))).equals(claimed)) {
+    private void check(String line) {
+        try {
+            verifier.accept(Json.parse(line));
+        } catch (ExportVerificationException e) {
             throw new CliException(CliError.of(
-                    "operation_failed",
-                    9,
-                    "audit_broken",
-                    "event " + event.path("event_id").asText() + " does not match its hash",
-                    "vt cluster verify"));
+                    "operation_failed", 9, "audit_broken", String.valueOf(e.getMessage()), "vt cluster verify"));
         }
     }
 

@@ -29,12 +29,27 @@ public final class InputFiles {
 
     /** @throws CliException if the path is a directory or the file is larger than {@code maxBytes} */
     public static byte[] bytes(Path file, int maxBytes) throws IOException {
+        try (InputStream in = open(file)) {
+            return bounded(in, file.toString(), maxBytes);
+        }
+    }
+
+    /**
+     * Opens a file of any size, for a caller that processes it piece by piece.
+     *
+     * @param name a path, or {@code -} for standard input
+     */
+    public static InputStream open(Session session, String name) throws IOException {
+        return name.equals("-")
+                ? session.shell().in()
+                : open(session.shell().workingDirectory().resolve(name));
+    }
+
+    private static InputStream open(Path file) throws IOException {
         if (Files.isDirectory(file)) {
             throw new CliException(CliError.usage("invalid_argument", file + " is a directory", "specify a file"));
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            return bounded(in, file.toString(), maxBytes);
-        }
+        return Files.newInputStream(file);
     }
 
     private static byte[] bounded(InputStream in, String name, int maxBytes) throws IOException {

@@ -176,6 +176,6 @@ public final class IamDomain {
                 new SignInLinkFeature(
                         new SignInLinks(state, clock, random), signIns, authenticator, authWrites, denials),
                 new QuotaFeature(mutations, state, orgs),
-                new AuditFeature(state, events, readAudits, denials));
+                new AuditFeature(context, options.keys(), events, readAudits, denials));
     }
 }

@@ -1,19 +1,19 @@
 package dev.vt.control.iam.audit;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.StreamSink;
 import dev.vt.eventlog.EventFilter;
 import dev.vt.eventlog.EventJson;
 import dev.vt.eventlog.EventReader;
 import dev.vt.eventlog.StoredEvent;
-import dev.vt.kernel.Json;
+import dev.vt.kernel.audit.ChainPosition;
+import dev.vt.kernel.audit.ExportSigner;
+import dev.vt.kernel.audit.SigningKey;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the audit log in a verifiable form. Each record carries its event and the hash of the preceding event, so
- * that a reader can compute {@code SHA-256(previous_hash ‖ RFC 8785 form of the event without chain_hash)} and compare.
- * The last message is {@code head}, the final hash of the chain, which can be compared with a server's {@code verify}
- * output and with backups. An export without it is incomplete. Runs on one thread.
+ * Streams the audit log in the format of {@link ExportSigner}. The last message is the signed {@code head}; an export
+ * without it is incomplete. Runs on one thread.
  *
  * <p>It reads all events, not only audit events, because the event before a record can be of any type.
  */
@@ -37,7 +37,8 @@ final class AuditExport {
         this.until = until;
     }
 
-    void run(StreamSink sink) {
+    void run(StreamSink sink, SigningKey key, Instant now) {
+        ExportSigner signer = new ExportSigner(key, orgId == null ? "cluster" : orgId, now, start(sink));
         long cursor = Math.max(0, after - 1);
         String previous = GENESIS;
         long reached = cursor;
@@ -51,7 +52,8 @@ final class AuditExport {
                     break;
                 }
                 if (event.eventId() > after && isWanted(event)) {
-                    sink.send("record", Long.toString(event.eventId()), record(event, previous));
+                    sink.send(
+                            "record", Long.toString(event.eventId()), signer.record(EventJson.write(event), previous));
                 }
                 previous = event.chainHash();
                 reached = event.eventId();
@@ -64,10 +66,7 @@ final class AuditExport {
             cursor = page.scannedTo();
         }
         if (whole && !sink.ended()) {
-            sink.send(
-                    "head",
-                    Long.toString(reached),
-                    Json.object().put("event_id", reached).put("chain_hash", previous));
+            sink.send("head", Long.toString(reached), signer.head(reached, previous));
         }
     }
 
@@ -76,9 +75,20 @@ final class AuditExport {
                 && (orgId == null || orgId.equals(event.owner().orgId()));
     }
 
-    private static ObjectNode record(StoredEvent event, String previous) {
-        ObjectNode out = Json.object().put("previous_hash", previous);
-        out.set("event", EventJson.write(event));
-        return out;
+    /** Follows the chain through the records before the range. */
+    private ChainPosition start(StreamSink sink) {
+        EventFilter records = new EventFilter(orgId, null, null, null, null, Audit.RECORDED);
+        ChainPosition position = ChainPosition.START;
+        long cursor = 0;
+        while (cursor < after && !sink.ended()) {
+            EventReader.Page page = events.read(cursor, EventReader.MAX_LIMIT, records);
+            for (StoredEvent event : page.events()) {
+                if (event.eventId() <= after) {
+                    position = position.next(event.chainHash());
+                }
+            }
+            cursor = page.scannedTo();
+        }
+        return position;
     }
 }

@@ -1,6 +1,7 @@
 package dev.vt.control.iam.audit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -8,6 +9,8 @@ import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.EventReader;
 import dev.vt.eventlog.EventSchemas;
@@ -16,8 +19,10 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.kernel.audit.SigningKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,10 +40,15 @@ public final class AuditFeature implements Feature {
     private final EventReader events;
     private final ReadAudits reads;
     private final DenyAudits denials;
+    private final AuditKey key;
+    private final Clock clock;
     private final Semaphore exports = new Semaphore(MAX_EXPORTS);
 
-    public AuditFeature(StateReader state, EventReader events, ReadAudits reads, DenyAudits denials) {
-        this.state = state;
+    public AuditFeature(
+            ServerContext context, KeyWrapper keys, EventReader events, ReadAudits reads, DenyAudits denials) {
+        this.state = context.state();
+        this.clock = context.clock();
+        this.key = new AuditKey(context, keys);
         this.events = events;
         this.reads = reads;
         this.denials = denials;
@@ -55,6 +65,11 @@ public final class AuditFeature implements Feature {
                 Endpoint.list(
                         "audit.list", "/v1/orgs/{org_id}/audit", Access.org("audit:read"), FILTERS, this::listOfOrg),
                 Endpoint.list("cluster.audit.list", "/v1/audit", Access.operator("cluster:read"), FILTERS, this::list),
+                Endpoint.get(
+                        "audit.key",
+                        "/v1/audit/key",
+                        Access.anyToken(),
+                        _ -> Reply.ok(Json.object().put("public_key", key.get().publicKey()))),
                 Endpoint.get(
                                 "audit.export",
                                 "/v1/orgs/{org_id}/audit/export",
@@ -86,6 +101,11 @@ public final class AuditFeature implements Feature {
         return List.of(denials);
     }
 
+    @Override
+    public List<SealedRecords> sealedRecords() {
+        return List.of(key.records());
+    }
+
     private Reply listOfOrg(Call call) {
         return page(call, ListQuery.of("audit").in(call.org()));
     }
@@ -98,6 +118,7 @@ public final class AuditFeature implements Feature {
     private Reply export(Call call, @Nullable String orgId) {
         long after = call.number("after_event_id", 0, 0, Long.MAX_VALUE);
         long last = call.number("until_event_id", Long.MAX_VALUE, 0, Long.MAX_VALUE);
+        SigningKey signingKey = key.get();
         if (!exports.tryAcquire()) {
             throw new ProblemException(Problem.of(
                             ErrorCode.TOO_MANY_STREAMS,
@@ -117,7 +138,7 @@ public final class AuditFeature implements Feature {
                     Problem.of(ErrorCode.INVALID_ARGUMENT, "after_event_id is beyond the end of the requested range"));
         }
         AuditExport export = new AuditExport(events, orgId, after, until);
-        return new Reply.Stream(export::run, exports::release);
+        return new Reply.Stream(sink -> export.run(sink, signingKey, clock.instant()), exports::release);
     }
 
     private Reply page(Call call, ListQuery query) {

@@ -1,6 +1,7 @@
 package dev.vt.control.iam.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,13 +12,19 @@ import dev.vt.eventlog.EventFilter;
 import dev.vt.kernel.CanonicalJson;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.audit.ExportVerificationException;
+import dev.vt.kernel.audit.ExportVerifier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -151,6 +158,52 @@ class AuditExportTest {
                 .allMatch(line -> line.at("/event/org_id").asText().equals(server.orgId()))
                 .allMatch(AuditExportTest::proves);
         assertThat(lines.getLast().path("type").asText()).isEqualTo("head");
+    }
+
+    private static String publicKey() {
+        return server.operator().get("/v1/audit/key").json().path("public_key").asText();
+    }
+
+    private static ExportVerifier.Summary verify(
+            List<JsonNode> lines, String key, ExportVerifier.@Nullable Summary previous) {
+        ExportVerifier verifier = new ExportVerifier(previous);
+        lines.forEach(verifier::accept);
+        return verifier.finish(key);
+    }
+
+    @Test
+    void verificationFindsEachOfAThousandEditsRemovalsAndReorderings() {
+        makeTokens(40);
+        String key = publicKey();
+        List<JsonNode> original = export(server.operator(), "/v1/audit/export");
+        assertThat(verify(original, key, null).records()).isEqualTo(original.size() - 1);
+
+        Tampering tampering = new Tampering(new Random(1));
+        Set<List<JsonNode>> copies = new HashSet<>();
+        while (copies.size() < 1000) {
+            copies.add(tampering.apply(original));
+        }
+
+        assertThat(copies)
+                .allSatisfy(copy -> assertThatThrownBy(() -> verify(copy, key, null))
+                        .isInstanceOf(ExportVerificationException.class));
+    }
+
+    @Test
+    void aRangeContinuesTheChainOfItsOrgAfterARestart() {
+        String path = "/v1/orgs/" + server.orgId() + "/audit/export";
+        String key = publicKey();
+        makeTokens(1);
+        ExportVerifier.Summary first = verify(export(server.operator(), path), key, null);
+        server.restart();
+
+        ExportVerifier.Summary second =
+                verify(export(server.operator(), path + "?after_event_id=" + first.eventId()), key, first);
+        List<JsonNode> third = export(server.operator(), path + "?after_event_id=" + second.eventId());
+
+        assertThat(second.records()).isOne();
+        assertThat(verify(export(server.operator(), path), key, second).log()).isEqualTo(server.orgId());
+        assertThatThrownBy(() -> verify(third, key, first)).hasMessageContaining("does not continue");
     }
 
     private static ObjectNode principal() {
