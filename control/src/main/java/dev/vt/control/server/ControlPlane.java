@@ -165,7 +165,7 @@ public final class ControlPlane implements AutoCloseable {
             group.comparison().start();
             running.push(group.comparison());
         }
-        running.push(domains.compute.usage.start(group.requestRates()));
+        running.push(domains.compute.usage.start(options.dataDir(), group.requestRates()));
         options.telemetry().exportMetrics(cluster.metrics::scrapeAsPrometheusText);
         if (options.reconciles()) {
             reconcile();

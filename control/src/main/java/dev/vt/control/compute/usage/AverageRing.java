@@ -1,5 +1,8 @@
 package dev.vt.control.compute.usage;
 
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,22 @@ final class AverageRing {
     Double get(long step) {
         boolean retained = step <= newestStep && step > newestStep - averages.length;
         return retained && !Float.isNaN(averages[slot(step)]) ? Double.valueOf(averages[slot(step)]) : null;
+    }
+
+    void writeTo(DataOutput out) throws IOException {
+        out.writeLong(newestStep);
+        out.writeInt(samplesInNewest);
+        for (float average : averages) {
+            out.writeFloat(average);
+        }
+    }
+
+    void readFrom(DataInput in) throws IOException {
+        newestStep = in.readLong();
+        samplesInNewest = in.readInt();
+        for (int i = 0; i < averages.length; i++) {
+            averages[i] = in.readFloat();
+        }
     }
 
     private int slot(long step) {

@@ -8,6 +8,7 @@ import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public final class UsageFeature implements Feature {
     /** Equal to the heartbeat interval of nodes and edges. */
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
+    private static final Duration SAVE_PERIOD = Duration.ofMinutes(2);
     private static final int MAX_SERIES = 20_000;
 
     private final UsageHistory history = new UsageHistory(MAX_SERIES);
@@ -64,16 +66,23 @@ public final class UsageFeature implements Feature {
     }
 
     /**
-     * Starts sampling, until the result is closed.
+     * Loads the saved history and samples until the result is closed.
      *
      * @param otherServers fetches the {@link #localRates} of the other servers, within a short timeout
      */
-    public AutoCloseable start(Supplier<List<RequestRates>> otherServers) {
+    public AutoCloseable start(Path dataDir, Supplier<List<RequestRates>> otherServers) {
+        UsageFile file = new UsageFile(dataDir.resolve("usage-history.gz"));
+        file.load(history, clock.instant());
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("usage-sampler").factory());
         var _ = timer.scheduleWithFixedDelay(
                 () -> sample(otherServers), PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
-        return timer;
+        var _ = timer.scheduleWithFixedDelay(
+                () -> file.save(history), SAVE_PERIOD.toMillis(), SAVE_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        return () -> {
+            timer.close();
+            file.save(history);
+        };
     }
 
     private void sample(Supplier<List<RequestRates>> otherServers) {

@@ -1,12 +1,17 @@
 package dev.vt.control.compute.usage;
 
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The series of all instances and nodes, about 3 KiB each. Thread-safe. */
@@ -58,6 +63,46 @@ final class UsageHistory {
                 .toList();
     }
 
+    /** Must not run concurrently with {@link #add}: it writes without the lock, so that a slow disk delays no reader. */
+    void writeTo(DataOutput out) throws IOException {
+        SequencedMap<SeriesKey, Series> all;
+        synchronized (this) {
+            all = new LinkedHashMap<>(series);
+        }
+        out.writeInt(all.size());
+        for (var entry : all.entrySet()) {
+            out.writeUTF(entry.getKey().nodeId());
+            out.writeUTF(Objects.requireNonNullElse(entry.getKey().instanceId(), ""));
+            out.writeLong(entry.getValue().sampledAt.toEpochMilli());
+            for (AverageRing ring : entry.getValue().allRings()) {
+                ring.writeTo(out);
+            }
+        }
+    }
+
+    /** Adds all saved series, or none if the input is damaged. */
+    synchronized void readFrom(DataInputStream in, Instant now) throws IOException {
+        SequencedMap<SeriesKey, Series> saved = new LinkedHashMap<>();
+        for (int left = Math.min(in.readInt(), maxSeries); left > 0; left--) {
+            String nodeId = in.readUTF();
+            String instanceId = in.readUTF();
+            Series next = new Series();
+            next.sampledAt = Instant.ofEpochMilli(in.readLong());
+            for (AverageRing ring : next.allRings()) {
+                ring.readFrom(in);
+            }
+            // After the clock was set back, such a series would ignore new samples.
+            if (!next.sampledAt.isAfter(now)) {
+                saved.put(new SeriesKey(nodeId, instanceId.isEmpty() ? null : instanceId), next);
+            }
+        }
+        // A compressed stream verifies its checksum only at its end.
+        if (in.read() >= 0) {
+            throw new IOException("unexpected data after the last series");
+        }
+        series.putAll(saved);
+    }
+
     private boolean removeOldest(Instant ifSampledBefore) {
         if (series.isEmpty() || !series.firstEntry().getValue().sampledAt.isBefore(ifSampledBefore)) {
             return false;
@@ -70,6 +115,12 @@ final class UsageHistory {
         private final List<Rings> byWindow =
                 Arrays.stream(UsageWindow.values()).map(Rings::new).toList();
         private Instant sampledAt = Instant.MIN;
+
+        List<AverageRing> allRings() {
+            return byWindow.stream()
+                    .flatMap(rings -> Stream.of(rings.cpu(), rings.memory(), rings.requests()))
+                    .toList();
+        }
 
         Rings rings(UsageWindow window) {
             return byWindow.stream()

@@ -11,8 +11,8 @@
  * time, so in Raft mode each server also fetches the request rates of the others. A value that no agent or edge
  * reports is null, never 0.
  *
- * <p><b>Architecture Invariant:</b> the history is held only in memory, with a fixed size per series and a limit on
- * their number. It is never written to the event log, nothing is decided from it, and a restart clears it.
+ * <p><b>Architecture Invariant:</b> the history has a fixed size per series and a limit on their number. It is never
+ * written to the event log, and no charge is based on it. Each server saves its own copy to a file.
  */
 @NullMarked
 package dev.vt.control.compute.usage;

@@ -2,10 +2,14 @@ package dev.vt.control.compute.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the averaging and the bounds of the history. */
 class UsageHistoryTest {
@@ -24,6 +28,39 @@ class UsageHistoryTest {
                 .map(UsagePoint::cpuMillis)
                 .filter(Objects::nonNull)
                 .toList();
+    }
+
+    @Test
+    void aSavedHistoryContinuesItsAverages(@TempDir Path directory) {
+        UsageHistory before = new UsageHistory(1);
+        before.add(A, START, new UsageHistory.Sample(100.0, 5.0, 1.5));
+        UsageFile file = new UsageFile(directory.resolve("history"));
+        file.save(before);
+
+        file.load(history, START);
+
+        for (UsageWindow window : UsageWindow.values()) {
+            assertThat(history.points(A, window, START)).isEqualTo(before.points(A, window, START));
+        }
+        add(A, 5, 300);
+        assertThat(cpu(A, UsageWindow.HOUR, 5)).containsExactly(200L);
+    }
+
+    @Test
+    void aDamagedFileAndAFileFromTheFutureAreIgnored(@TempDir Path directory) throws IOException {
+        add(A, 0, 100);
+        Path path = directory.resolve("history");
+        UsageFile file = new UsageFile(path);
+        file.save(history);
+        UsageHistory loaded = new UsageHistory(1);
+
+        file.load(loaded, START.minusSeconds(1));
+        byte[] bytes = Files.readAllBytes(path);
+        bytes[bytes.length - 5]++;
+        Files.write(path, bytes);
+        file.load(loaded, START);
+
+        assertThat(loaded.points(A, UsageWindow.HOUR, START)).allMatch(UsagePoint::isEmpty);
     }
 
     @Test
