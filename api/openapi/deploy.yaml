@@ -106,6 +106,14 @@ components:
         process_types: { type: array, items: { type: string } }
         changes: { type: array, items: { $ref: "#/components/schemas/Change" } }
         warnings: { type: array, items: { type: string }, description: "Risks of the deploy, such as data that no volume holds." }
+        reservation_change:
+          type: object
+          description: How much more is reserved after the deploy; negative for less. The operation prices.estimate returns its monthly cost.
+          required: [cpu_millis, memory_bytes, volume_bytes]
+          properties:
+            cpu_millis: { type: integer }
+            memory_bytes: { type: integer }
+            volume_bytes: { type: integer }
     Deploy:
       type: object
       required: [id, org_id, project_id, app_id, env_id, kind, release_id, process_types, strategy, plan_hash, previous,

@@ -33,6 +33,8 @@ export function targetHref({ kind, id = '', name, org = '', project = '', app = 
       return inOrg('volumes', id);
     case 'alert_channel':
       return org ? inOrg('alerts') : '/cluster/alerts';
+    case 'budget':
+      return inOrg('billing');
     case 'database':
       return inOrg('databases', id);
     case 'site_host':

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { navigate } from 'wouter-preact/use-browser-location';
 import { envFlags, envHref, hasCode, send, type EnvContext, type Schema } from '../../api';
+import { MonthlyCost } from '../../billing/MonthlyCost';
 import { ActionDialog, Command, humanize, Notice, plural, showDialog, type Words } from '../../ui';
 import { envPath, useSecrets, type EnvProps } from '../context';
 
@@ -129,6 +130,7 @@ function PlanChanges({ context: { app, env }, plan }: EnvProps & { plan: Plan })
           </div>
         ))}
       </div>
+      {plan.reservation_change && <MonthlyCost change={plan.reservation_change} />}
       {plan.destructive && <Notice tone="warn">This plan contains destructive changes.</Notice>}
       {plan.warnings?.map((warning) => (
         <Notice key={warning} tone="warn">

@@ -39,6 +39,7 @@ abstract class GoldenCases {
                 new TaskGoldens(),
                 new OverviewGoldens(),
                 new AlertGoldens(),
+                new BillingGoldens(),
                 new VolumeGoldens(),
                 new PostgresGoldens(),
                 new VmGoldens(),

@@ -40,6 +40,7 @@ class PackageStructureTest {
             "deploy",
             "postgres",
             "sites",
+            "billing",
             "alerts",
             "server");
 

@@ -3,6 +3,7 @@ package dev.vt.cli.apply;
 import dev.vt.cli.apply.ProjectPlan.Phase;
 import dev.vt.cli.apply.ProjectReader.Release;
 import dev.vt.cli.apply.Step.Change;
+import dev.vt.cli.billing.ReservationChange;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.image.LayoutImages;
@@ -58,10 +59,18 @@ final class DeployPlanner implements ResourcePlanner {
         List<Change> changes = new ArrayList<>();
         Optional<DeployPreview> preview = state.actual(env).preview();
         if (preview.isEmpty()) {
-            changes.addAll(firstDeploy(manifest.manifest().effective(env.name())));
+            EffectiveManifest effective = manifest.manifest().effective(env.name());
+            changes.addAll(firstDeploy(effective));
+            effective
+                    .processes()
+                    .values()
+                    .forEach(process -> plan.cost.add(ReservationChange.ofInstances(
+                            process, process.scaling().min())));
+            effective.volumes().forEach(volume -> plan.cost.add(ReservationChange.ofVolume(volume.sizeBytes())));
         } else {
             DeployPreview planned = preview.get();
             changes.addAll(planned.differences());
+            plan.cost.add(planned.reservationChange());
             planned.warnings().forEach(warning -> plan.warn(env.reference() + ": " + warning));
             if (!content.missingImages().isEmpty()) {
                 // The server planned with the deployed images, so its line about the release is wrong.

@@ -4,6 +4,7 @@ import dev.vt.cli.apply.ProjectPlan.Phase;
 import dev.vt.cli.apply.ProjectReader.Env;
 import dev.vt.cli.apply.ProjectReader.Policy;
 import dev.vt.cli.apply.Step.Change;
+import dev.vt.cli.billing.ReservationChange;
 import dev.vt.cli.network.EgressRule;
 import dev.vt.manifest.ProjectFile;
 import java.util.LinkedHashMap;
@@ -105,6 +106,9 @@ final class NetworkPlanner implements ResourcePlanner {
         Optional<Env> existing = state.existing(env);
         if (wanted == null || wanted == state.actual(env).ipv4()) {
             return;
+        }
+        if (wanted || plan.prunes()) {
+            plan.cost.add(ReservationChange.ofAddresses(wanted ? 1 : -1));
         }
         if (wanted) {
             plan.add(

@@ -63,6 +63,7 @@ public final class ProjectApply {
                         new ScalePlanner(),
                         new RoutePlanner())
                 .forEach(planner -> planner.plan(state, plan));
+        plan.cost.estimate(session);
     }
 
     /** Prints the plan, and returns whether the project differs from the file. */

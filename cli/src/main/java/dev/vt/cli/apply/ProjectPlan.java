@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The steps that bring a project to what its file declares. */
 final class ProjectPlan {
@@ -27,6 +28,8 @@ final class ProjectPlan {
         /** Apps and environments, whose deletion also removes the policies that refer to them. */
         CASCADES
     }
+
+    final PlanCost cost = new PlanCost();
 
     private final boolean prune;
     private final Map<Phase, List<Step>> steps = new EnumMap<>(Phase.class);
@@ -61,6 +64,10 @@ final class ProjectPlan {
         }
     }
 
+    boolean prunes() {
+        return prune;
+    }
+
     void warn(String warning) {
         warnings.add(warning);
     }
@@ -83,12 +90,14 @@ final class ProjectPlan {
     }
 
     Map<String, Object> json(String project) {
-        return Map.of(
+        Map<String, Object> json = new TreeMap<>(Map.of(
                 "project", project,
                 "changes", steps().stream().map(Step::json).toList(),
                 "undeclared", undeclared.stream().map(Change::json).toList(),
                 "refusals", refusals.stream().map(CliError::message).toList(),
-                "warnings", warnings);
+                "warnings", warnings));
+        cost.json().ifPresent(value -> json.put("monthly_cost", value));
+        return json;
     }
 
     void print(String label, PrintStream out) {
@@ -102,6 +111,7 @@ final class ProjectPlan {
                 steps().isEmpty()
                         ? "No changes."
                         : count(steps().size()) + (destructive == 0 ? "." : ", " + destructive + " destructive."));
+        cost.line().ifPresent(out::println);
         if (!undeclared.isEmpty()) {
             out.println("Not in the file; --prune deletes:");
             undeclared.forEach(change -> out.println(Text.safe("  " + change.kind() + " " + change.name())));

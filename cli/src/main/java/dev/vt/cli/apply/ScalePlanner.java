@@ -3,6 +3,7 @@ package dev.vt.cli.apply;
 import dev.vt.cli.apply.ProjectPlan.Phase;
 import dev.vt.cli.apply.ProjectReader.Scale;
 import dev.vt.cli.apply.Step.Change;
+import dev.vt.cli.billing.ReservationChange;
 import dev.vt.manifest.ProcessSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,11 @@ final class ScalePlanner implements ResourcePlanner {
             if (!count.equals(Optional.of(wanted))) {
                 scales.add(Map.of("process_type", process, "desired", wanted));
                 summary.add(process + " " + count.map(old -> old + " -> ").orElse("") + wanted);
+                env.effective()
+                        .flatMap(manifest -> manifest.process(process))
+                        .ifPresentOrElse(
+                                spec -> plan.cost.add(ReservationChange.ofInstances(spec, wanted - count.orElse(0))),
+                                () -> plan.cost.exclude("the scale of " + env.reference()));
             }
         });
         if (!scales.isEmpty()) {

@@ -100,6 +100,9 @@ final class StructurePlanner implements ResourcePlanner {
     private static void undeclared(ProjectState state, ProjectPlan plan, ProjectState.Undeclared resource) {
         Optional<DeletePlan> cascade = state.cascade(resource);
         cascade.flatMap(DeletePlan::refusal).ifPresent(plan::refuse);
+        if (plan.prunes()) {
+            plan.cost.exclude("the deletion of " + resource.name());
+        }
         List<Change> contents = cascade.stream()
                 .flatMap(found -> found.steps().stream())
                 .filter(step -> !step.id().equals(resource.id()))

@@ -1,5 +1,6 @@
 package dev.vt.cli.deploy;
 
+import dev.vt.cli.billing.MonthlyCost;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.error.CliError;
@@ -118,11 +119,13 @@ class DeployCommand extends VtCommand {
                         "planning for " + session.target().label());
     }
 
-    /** Prints the plan in the requested format. JSON output is the server's whole response. */
+    /** Prints the plan in the requested format. JSON output is the server's whole response and the monthly cost. */
     static void show(Session session, ReleaseSource source, Doc plan, boolean values, PrintStream out)
             throws IOException {
         if (session.globals().isJson()) {
-            session.print("vt.plan/v1", "plan", plan);
+            Map<String, Object> json = new LinkedHashMap<>(plan.members());
+            MonthlyCost.of(session, plan).ifPresent(cost -> json.put("monthly_cost", cost.json()));
+            session.print("vt.plan/v1", "plan", json);
             return;
         }
         Map<String, List<String>> variables = Map.of();

@@ -1,5 +1,6 @@
 package dev.vt.cli.deploy;
 
+import dev.vt.cli.billing.MonthlyCost;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
@@ -39,6 +40,7 @@ final class Plans {
             summary += " and " + destructive + " destructive " + (destructive == 1 ? "change" : "changes");
         }
         out.println(summary + (count == 0 ? "" : ".") + " Plan " + hash.substring(0, Math.min(8, hash.length())) + ".");
+        MonthlyCost.of(session, plan).ifPresent(cost -> out.println(cost.line()));
         plan.as(Warnings.class).warnings().forEach(warning -> out.println("warning: " + Text.safe(warning)));
     }
 

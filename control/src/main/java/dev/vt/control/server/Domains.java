@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.alerts.AlertsDomain;
 import dev.vt.control.alerts.alert.ProblemScan;
 import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.billing.BillingDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.continuousbackup.ContinuousBackupFeature;
@@ -224,6 +225,7 @@ final class Domains {
                 storage.volumes,
                 all.stream().flatMap(feature -> feature.endpoints().stream()).toList()));
         all.add(browserCli);
+        all.addAll(BillingDomain.features(cluster));
         all.addAll(alerts.features());
         all.add(new OverviewFeature(cluster.context.state(), apps, overviewSources(all, running)));
         all.add(cluster.retention(

@@ -15,6 +15,7 @@ import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.Mutations;
@@ -160,6 +161,7 @@ final class DeployHandlers {
         ArrayNode changes = out.putArray("changes");
         plan.changes().forEach(change -> changes.add(Json.toTree(change)));
         plan.warnings().forEach(out.putArray("warnings")::add);
+        out.set("reservation_change", RecordJson.write(plan.reservationChange()));
         return out;
     }
 

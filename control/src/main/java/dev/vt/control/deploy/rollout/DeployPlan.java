@@ -38,7 +38,8 @@ record DeployPlan(
         SortedMap<String, String> previous,
         List<String> needsSecrets,
         List<String> weakenings,
-        List<String> warnings) {
+        List<String> warnings,
+        ReservationChange reservationChange) {
     DeployPlan {
         changes = List.copyOf(changes);
         sets = List.copyOf(sets);

@@ -128,7 +128,25 @@ final class DeployPlanner {
                                 ImageVolumes.warnings(
                                         spec(name), target.images().of(name).image(), present.volumes())
                                         .stream())
-                        .toList());
+                        .toList(),
+                reservationChange(sets, removes, volumes.actions()));
+    }
+
+    private ReservationChange reservationChange(Set<String> sets, Set<String> removes, List<VolumeAction> volumes) {
+        ReservationChange change = ReservationChange.NONE;
+        for (DesiredProcess running : present.processes().values()) {
+            String name = running.spec().name();
+            if (sets.contains(name) || removes.contains(name)) {
+                change = change.plus(running.spec(), -replicas(name, running.spec()));
+            }
+        }
+        for (String name : sets) {
+            change = change.plus(spec(name), replicas(name, spec(name)));
+        }
+        for (VolumeAction action : volumes) {
+            change = change.plus(action);
+        }
+        return change;
     }
 
     private List<String> weakenings(NavigableSet<String> sets, List<VolumeAction> volumes) {

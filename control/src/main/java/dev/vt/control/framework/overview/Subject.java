@@ -27,6 +27,7 @@ public record Subject(Kind kind, @Nullable String id, String name, Owner owner) 
         ENV,
         VOLUME,
         ALERT_CHANNEL,
+        BUDGET,
         DATABASE,
         SITE_HOST,
         SITE_ENV,

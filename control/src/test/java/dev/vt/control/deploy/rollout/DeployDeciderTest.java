@@ -34,7 +34,8 @@ class DeployDeciderTest {
                 new TreeMap<>(),
                 needsSecrets,
                 List.of(),
-                List.of());
+                List.of(),
+                ReservationChange.NONE);
     }
 
     private static Start start(String kind, DeployPlan plan, @Nullable String hash, boolean destructive) {

@@ -232,6 +232,9 @@ class PermissionsMatrixTest {
         if (role.equals("admin") || role.equals("owner")) {
             out.addAll(ADMINISTER);
         }
+        if (role.equals("owner")) {
+            out.addAll(Set.of("billing:read", "billing:write"));
+        }
         return out;
     }
 

@@ -1,0 +1,5 @@
+/** Tests of billing. */
+@NullMarked
+package dev.vt.control.billing;
+
+import org.jspecify.annotations.NullMarked;
