@@ -7,7 +7,7 @@ paths:
         - $ref: "#/components/parameters/AfterEventId"
         - $ref: "#/components/parameters/EventLimit"
       responses:
-        "200": { $ref: "#/components/responses/EventPage" }
+        "200": { $ref: "#/components/responses/OrgEventPage" }
   /v1/orgs/{org_id}/events/stream:
     get:
       operationId: events.stream
@@ -55,6 +55,17 @@ components:
             properties:
               items: { type: array, items: { $ref: "#/components/schemas/Event" } }
               next_after_event_id: { type: integer }
+    OrgEventPage:
+      description: A page of events; continue with next_after_event_id
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [items, next_after_event_id]
+            properties:
+              items: { type: array, items: { $ref: "#/components/schemas/Event" } }
+              next_after_event_id: { type: integer }
+              cut_short: { type: boolean, description: "The page is short because many events were outside the caller's grants; more may follow." }
     EventStream:
       description: Objects with the fields type and ts. The type is event, head (sent every 10 s) or end.
       content:

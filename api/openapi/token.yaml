@@ -127,4 +127,15 @@ components:
             properties:
               org_id: { $ref: "#/components/schemas/Id" }
               name: { type: string }
-              role: { type: string }
+              role: { type: string, description: "owner, admin, developer, readonly, guest or service_principal." }
+              scopes: { type: array, items: { type: string }, description: The scopes of the token that apply to the whole org. }
+              grants:
+                type: array
+                items:
+                  type: object
+                  required: [role, resource, resource_path, scopes]
+                  properties:
+                    role: { type: string }
+                    resource: { $ref: "#/components/schemas/Id" }
+                    resource_path: { type: string }
+                    scopes: { type: array, items: { type: string } }

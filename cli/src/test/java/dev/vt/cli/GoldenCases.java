@@ -32,6 +32,7 @@ abstract class GoldenCases {
         List<GoldenCases> groups = List.of(
                 new LocalGoldens(),
                 new TenantGoldens(),
+                new GrantGoldens(),
                 new DeployGoldens(),
                 new OutcomeGoldens(),
                 new InstanceGoldens(),

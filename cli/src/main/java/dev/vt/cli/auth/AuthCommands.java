@@ -3,6 +3,7 @@ package dev.vt.cli.auth;
 import dev.vt.cli.config.Credentials;
 import dev.vt.cli.core.Durations;
 import dev.vt.cli.core.InputFiles;
+import dev.vt.cli.core.OwnAccess;
 import dev.vt.cli.core.SecretPrompt;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.SignIn;
@@ -156,12 +157,26 @@ final class AuthCommands {
                 session.print("vt.whoami/v1", "item", who);
             } else {
                 session.out().println("server: " + session.server());
-                who.members()
-                        .forEach((key, value) -> session.out()
-                                .println(key + ": "
-                                        + Text.safe(new Doc(value).text().orElseGet(() -> new Doc(value).toString()))));
+                Map<String, Object> members = new LinkedHashMap<>(who.members());
+                List<OwnAccess.Org> orgs = who.as(OwnAccess.class).orgs();
+                if (!orgs.isEmpty()) {
+                    members.remove("orgs");
+                }
+                members.forEach((key, value) -> session.out()
+                        .println(key + ": "
+                                + Text.safe(new Doc(value).text().orElseGet(() -> new Doc(value).toString()))));
+                for (OwnAccess.Org org : orgs) {
+                    printRole(session, "org " + org.name() + ": " + org.role(), org.scopes());
+                    org.grants()
+                            .forEach(grant -> printRole(
+                                    session, "  " + grant.role() + " on " + grant.resourcePath(), grant.scopes()));
+                }
             }
             return 0;
+        }
+
+        private static void printRole(Session session, String role, List<String> scopes) {
+            session.out().println(Text.safe(scopes.isEmpty() ? role : role + " (" + String.join(" ", scopes) + ")"));
         }
     }
 
@@ -196,7 +211,7 @@ final class AuthCommands {
         @Option(
                 names = "--scope",
                 paramLabel = "SCOPE",
-                description = "Scope to grant; repeatable (default: all scopes of your current token)")
+                description = "Scope to grant; repeatable (default: all scopes that you and your current token have)")
         private List<String> scopes = List.of();
 
         @Option(

@@ -35,7 +35,7 @@ public final class Names {
             case "orphan", "ipam" -> "cluster " + plural(type);
             case "disk", "network", "template", "operation" -> "vms " + plural(type);
             case "snapshot", "move" -> "volumes " + plural(type);
-            case "member", "service-principal" -> "orgs " + plural(type);
+            case "member", "role", "grant", "service-principal" -> "orgs " + plural(type);
             default -> plural(type);
         };
     }

@@ -47,6 +47,8 @@ public final class EventPages {
             Map.entry("disk", "disk"),
             Map.entry("net", "network"));
 
+    private record PageEnd(boolean cutShort) {}
+
     private EventPages() {}
 
     /** Returns whether the resource with this ID has its own event history. */
@@ -107,7 +109,7 @@ public final class EventPages {
                 }
             }
             cursor = Math.max(cursor, page.number("next_after_event_id"));
-            if (items.size() < size) {
+            if (items.size() < size && !page.as(PageEnd.class).cutShort()) {
                 return new ArrayList<>(last);
             }
         }

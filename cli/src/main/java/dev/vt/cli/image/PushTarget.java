@@ -42,14 +42,15 @@ final class PushTarget {
         this.external = external;
     }
 
-    /** @param name {@code repository[:tag]}; the org's name is prepended unless it is there */
+    /** @param name {@code repository[:tag]}; the user's namespace is prepended unless the name starts with that of the org */
     static ImageReference inBuiltIn(Session session, String name) {
         String org = session.target().org().str("name");
         // The org was just read from this server, so it is reachable.
         RegistryHost host = RegistryHost.of(URI.create(session.api().server()));
         // Without a dot or port, the host would be read as a part of a Docker Hub repository.
         String authority = host.toString().matches(".*[.:].*") ? host.toString() : host + ":" + host.port();
-        return reference(authority + "/" + (name.startsWith(org + "/") ? "" : org + "/") + name);
+        return reference(authority + "/"
+                + (name.startsWith(org + "/") ? "" : org + "/" + GrantedNamespace.prefix(session, org)) + name);
     }
 
     static ImageReference reference(String text) {

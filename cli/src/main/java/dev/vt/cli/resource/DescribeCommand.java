@@ -1,5 +1,6 @@
 package dev.vt.cli.resource;
 
+import dev.vt.cli.core.OwnAccess;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.Target;
 import dev.vt.cli.core.VtCommand;
@@ -74,7 +75,8 @@ public final class DescribeCommand extends VtCommand {
         print(out, 2, members);
         conditions(session, item.list("conditions"));
         if (events > 0 && EventPages.isAggregate(item.str("id")) && !type.listOnly()) {
-            List<Doc> timeline = timeline(session, type, item.str("id"), events);
+            List<Doc> timeline = OwnAccess.ifVisible(() -> timeline(session, type, item.str("id"), events))
+                    .orElse(List.of());
             if (!timeline.isEmpty()) {
                 out.println("  timeline");
                 timeline.forEach(event -> out.println("    " + EventLine.of(event)));

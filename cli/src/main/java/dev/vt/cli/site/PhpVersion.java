@@ -1,5 +1,6 @@
 package dev.vt.cli.site;
 
+import dev.vt.cli.core.OwnAccess;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.resource.DescribeCommand;
@@ -25,10 +26,9 @@ final class PhpVersion {
         Env env = environment.as(Env.class);
         String version = env.settings().phpVersion();
         if (version == null) {
-            version = DescribeCommand.find(session, SiteHostCli.SITE_HOST, env.hostId())
-                    .as(Host.class)
-                    .php()
-                    .defaultVersion();
+            version = OwnAccess.ifVisible(() -> DescribeCommand.find(session, SiteHostCli.SITE_HOST, env.hostId()))
+                    .map(host -> host.as(Host.class).php().defaultVersion())
+                    .orElse(null);
         }
         Map<String, @Nullable Object> members = new LinkedHashMap<>(environment.members());
         members.put("php_version", env.settingsPending() ? null : version);

@@ -1,5 +1,6 @@
 package dev.vt.cli.site;
 
+import dev.vt.cli.core.OwnAccess;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.error.CliError;
@@ -117,7 +118,8 @@ final class SiteCommands {
                     .sorted(Comparator.comparing(site -> site.str("name")))
                     .toList();
             session.printList("site", UptimeCommands.withUptime(session, sites), Listed.class, listed -> {
-                Map<String, String> hosts = fieldById(session, org + "/site-hosts", "name");
+                Map<String, String> hosts = OwnAccess.ifVisible(() -> fieldById(session, org + "/site-hosts", "name"))
+                        .orElse(Map.of());
                 Map<String, String> urls = fieldById(session, org + "/site-envs?kind=production", "url");
                 Table table = new Table("ID", "NAME", "STATE", "HOST", "UPTIME", "URL");
                 listed.forEach(site -> table.row(

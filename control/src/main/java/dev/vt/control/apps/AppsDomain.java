@@ -100,6 +100,7 @@ public final class AppsDomain {
                 () -> cluster.authorities.get().pem(),
                 () -> cluster.committedConfig().registry().privateHosts()));
         this.images = new TenantImages(
+                state,
                 options.source(),
                 registries,
                 id -> iam.orgs.json(id).map(org -> org.path("name").asText()));

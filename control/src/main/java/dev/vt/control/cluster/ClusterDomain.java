@@ -30,6 +30,7 @@ import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.iam.audit.ReadAudits;
 import dev.vt.control.iam.auth.RateLimiter;
+import dev.vt.control.iam.auth.ResourceDirectory;
 import dev.vt.eventlog.Verification;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.raft.RaftEventLog;
@@ -120,8 +121,13 @@ public final class ClusterDomain {
      * @param conditions the current problems of the other domains
      */
     public List<Feature> features(
-            Peers peers, Maintenance maintenance, Runnable gauges, Supplier<List<ClusterCondition>> conditions) {
-        EventFeature events = new EventFeature(store, () -> config.get().limits());
+            Peers peers,
+            ResourceDirectory directory,
+            Maintenance maintenance,
+            Runnable gauges,
+            Supplier<List<ClusterCondition>> conditions) {
+        EventFeature events =
+                new EventFeature(store, directory, () -> config.get().limits());
         StoreGauges storeGauges =
                 new StoreGauges(metrics, store, events::openStreams, events::slowestCursor, ServiceFeature.VERSION);
         metrics.beforeScrape(storeGauges);

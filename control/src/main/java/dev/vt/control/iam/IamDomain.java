@@ -9,13 +9,16 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.AuditFeature;
 import dev.vt.control.iam.audit.DenyAudits;
 import dev.vt.control.iam.audit.ReadAudits;
+import dev.vt.control.iam.auth.Authorizer;
 import dev.vt.control.iam.auth.CallerCache;
 import dev.vt.control.iam.auth.CredentialChanges;
 import dev.vt.control.iam.auth.CredentialRetention;
 import dev.vt.control.iam.auth.Gatekeeper;
+import dev.vt.control.iam.auth.LastUses;
 import dev.vt.control.iam.auth.Owners;
 import dev.vt.control.iam.auth.PasswordHash;
 import dev.vt.control.iam.auth.RateLimiter;
+import dev.vt.control.iam.auth.ResourceDirectory;
 import dev.vt.control.iam.auth.RoleChanges;
 import dev.vt.control.iam.auth.TokenAuthenticator;
 import dev.vt.control.iam.bootstrap.BootstrapCode;
@@ -24,12 +27,17 @@ import dev.vt.control.iam.bootstrap.PasswordReset;
 import dev.vt.control.iam.bootstrap.Recovery;
 import dev.vt.control.iam.bootstrap.RecoveryAudit;
 import dev.vt.control.iam.devicelogin.DeviceFeature;
+import dev.vt.control.iam.grant.GrantFeature;
+import dev.vt.control.iam.grant.Grants;
 import dev.vt.control.iam.member.MemberFeature;
 import dev.vt.control.iam.member.Members;
 import dev.vt.control.iam.org.OrgFeature;
 import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.iam.principal.PrincipalFeature;
 import dev.vt.control.iam.quota.QuotaFeature;
+import dev.vt.control.iam.review.AccessReports;
+import dev.vt.control.iam.review.ReviewFeature;
+import dev.vt.control.iam.role.RoleFeature;
 import dev.vt.control.iam.session.AuthWrites;
 import dev.vt.control.iam.session.Authenticators;
 import dev.vt.control.iam.session.Passwords;
@@ -69,6 +77,9 @@ public final class IamDomain {
 
     public final Users users;
     public final Orgs orgs;
+    public final Grants grants;
+    public final ResourceDirectory directory;
+    public final LastUses lastUses;
     public final BootstrapCode bootstrapCode;
     public final DenyAudits denials;
     public final ReadAudits readAudits;
@@ -81,16 +92,19 @@ public final class IamDomain {
     private final Sessions sessions;
     private final RateLimiter limiter;
 
-    public IamDomain(ServerContext context, Options options) {
+    public IamDomain(ServerContext context, ResourceDirectory directory, Options options) {
         this.context = context;
         this.options = options;
         this.users = new Users(context.state());
         this.members = new Members(context.state());
         this.orgs = new Orgs(context.state(), members);
+        this.directory = directory;
+        this.grants = new Grants(context.state(), directory);
+        this.lastUses = new LastUses(context);
         this.bootstrapCode = new BootstrapCode(options.dataDir(), context.clock(), context.random());
         this.denials = new DenyAudits(context.system(), context.clock());
         this.readAudits = new ReadAudits(context.system());
-        this.authenticator = new TokenAuthenticator(context.state(), context.clock());
+        this.authenticator = new TokenAuthenticator(context.state(), context.clock(), Grants::heldBy);
         this.authWrites = new AuthWrites(context.system(), context.leadership());
         this.sessions =
                 new Sessions(context.state(), authWrites, context.clock(), context.random(), options.retention());
@@ -101,7 +115,7 @@ public final class IamDomain {
     public Gate gate(CredentialChanges changes) {
         return new Gatekeeper(
                 new CallerCache(authenticator, changes, context.clock()),
-                new Owners(context.state()),
+                new Authorizer(new Owners(context.state()), directory, lastUses),
                 limiter,
                 options.limits(),
                 denials,
@@ -134,8 +148,11 @@ public final class IamDomain {
         return List.of(
                 new UserFeature(mutations, state, users, invitations, roles),
                 new OrgFeature(mutations, state, orgs, users),
-                new MemberFeature(mutations, state, members, users, roles),
-                new TokenFeature(mutations, state, tokens, users, orgs, authenticators::required),
+                new MemberFeature(mutations, state, members, users, roles, grants::deleteAll),
+                new RoleFeature(context, grants::countOfRole),
+                new GrantFeature(context, grants, users, directory, roles),
+                new ReviewFeature(context, new AccessReports(state, users, grants, directory, lastUses), users),
+                new TokenFeature(mutations, state, tokens, users, orgs, directory, authenticators::required),
                 new PrincipalFeature(
                         mutations,
                         state,

@@ -24,6 +24,7 @@ import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ReconcilerRunner;
 import dev.vt.control.framework.resource.SealedRecords;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.iam.IamDomain;
 import dev.vt.control.iam.audit.DenyAudits;
 import dev.vt.control.iam.auth.CredentialChanges;
 import dev.vt.control.network.certificate.ApiCertificate;
@@ -201,6 +202,7 @@ public final class ControlPlane implements AutoCloseable {
 
     private void reconcile() {
         running.push(domains.sites.start());
+        running.push(domains.iam.lastUses.start());
         List<Reconciler> all = new ArrayList<>(domains.reconcilers());
         all.addAll(domains.fleet.reconcilers());
         all.add(rewrapping());
@@ -317,6 +319,11 @@ public final class ControlPlane implements AutoCloseable {
     /** For tests, which cannot wait a minute for denials to be recorded. */
     public DenyAudits denials() {
         return domains.iam.denials;
+    }
+
+    /** For tests, which run its periodic work directly. */
+    public IamDomain iam() {
+        return domains.iam;
     }
 
     /** For tests, which advance the clock instead of waiting for the next scan. */

@@ -111,6 +111,7 @@ final class Domains {
         RateLimiter.Limits fixedLimits = options.limits();
         this.iam = new IamDomain(
                 cluster.context,
+                new TenantResources(cluster.context.state()),
                 new IamDomain.Options(
                         options.dataDir(),
                         cluster.serverId,
@@ -192,8 +193,8 @@ final class Domains {
                 .flatMap(List::stream)
                 .toList();
 
-        List<Feature> all = new ArrayList<>(
-                cluster.features(group, maintenance, () -> gauges.forEach(Runnable::run), this::conditions));
+        List<Feature> all = new ArrayList<>(cluster.features(
+                group, iam.directory, maintenance, () -> gauges.forEach(Runnable::run), this::conditions));
         all.add(cluster.backups(
                 options.dataDir(),
                 options.postgres(),
@@ -215,7 +216,7 @@ final class Domains {
         all.addAll(pausedDuringRecovery(
                 PostgresDomain.features(cluster, apps, compute, storage, deploys, options.dataDir())));
         all.addAll(sites.features());
-        all.add(new BackupPolicyFeature(cluster.context.mutations(), backups));
+        all.add(new BackupPolicyFeature(cluster.context.mutations(), backups, iam.directory));
         all.addAll(pausedDuringRecovery(
                 List.of(compute.placement, new DeployProgressFeature(cluster.context, compute.placement))));
         all.add(new DeletionFeature(
@@ -227,7 +228,7 @@ final class Domains {
         all.add(browserCli);
         all.addAll(BillingDomain.features(cluster));
         all.addAll(alerts.features());
-        all.add(new OverviewFeature(cluster.context.state(), apps, overviewSources(all, running)));
+        all.add(new OverviewFeature(cluster.context.state(), apps, iam.directory, overviewSources(all, running)));
         all.add(cluster.retention(
                 all.stream().flatMap(feature -> feature.histories().stream()).toList()));
         all.add(new ServiceFeature(

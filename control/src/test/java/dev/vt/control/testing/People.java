@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.iam.token.StoredTokens;
 import dev.vt.kernel.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,12 +66,16 @@ public final class People {
             return server.with(secret(scopes, resource));
         }
 
-        /** A new personal token. */
+        /** Returns a new personal token. One with scopes that the user lacks is stored directly, to test that they have no effect. */
         public String secret(List<String> scopes, @Nullable String resource) {
             ObjectNode body = Json.object().put("name", "test").put("resource", resource);
             ArrayNode list = body.putArray("scopes");
             scopes.forEach(list::add);
             TestReply made = console().key("token-" + System.nanoTime()).post("/v1/auth/tokens", body);
+            if (made.code().equals("insufficient_scope")
+                    || (made.status() == 201 && made.resource().path("scopes").size() < scopes.size())) {
+                return StoredTokens.create(server, userId, scopes, resource);
+            }
             assertThat(made.status()).as(made.toString()).isEqualTo(201);
             return made.json().path("secret").asText();
         }
@@ -126,6 +131,25 @@ public final class People {
                         Json.object().put("email", email).put("role", role));
         assertThat(added.status()).as(added.toString()).isEqualTo(201);
         return signIn(server, userId, email);
+    }
+
+    /** A new user who is no member, and has one grant in the test's org. */
+    public static Person guest(TestServer server, String email, String role, String resource) {
+        String userId = invited(server, email);
+        grant(server, email, role, resource);
+        return signIn(server, userId, email);
+    }
+
+    /** Grants a role in the test's org, and returns the API path of the grant. */
+    public static String grant(TestServer server, String email, String role, String resource) {
+        String grants = "/v1/orgs/" + server.orgId() + "/grants";
+        TestReply created = server.operator()
+                .key("grant-" + System.nanoTime())
+                .post(
+                        grants,
+                        Json.object().put("email", email).put("role", role).put("resource", resource));
+        assertThat(created.status()).as(created.toString()).isEqualTo(201);
+        return grants + "/" + created.id();
     }
 
     static String cookieOf(TestReply reply) {

@@ -2,7 +2,6 @@ package dev.vt.control.apps.registry;
 
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Caller;
-import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.iam.org.Orgs;
 import dev.vt.images.registry.RegistryAccess;
 import dev.vt.images.registry.RegistryAuth;
@@ -21,6 +20,7 @@ final class PlatformRegistryAuth implements RegistryAuth {
     private final Orgs orgs;
     private final PullTokens pullTokens;
     private final Repositories repositories;
+    private final RepositoryLocations locations;
     private final BooleanSupplier stale;
 
     /** @param stale whether this server may be too far behind the leader to know of a revoked token */
@@ -29,11 +29,13 @@ final class PlatformRegistryAuth implements RegistryAuth {
             Orgs orgs,
             PullTokens pullTokens,
             Repositories repositories,
+            RepositoryLocations locations,
             BooleanSupplier stale) {
         this.authenticator = authenticator;
         this.orgs = orgs;
         this.pullTokens = pullTokens;
         this.repositories = repositories;
+        this.locations = locations;
         this.stale = stale;
     }
 
@@ -62,7 +64,7 @@ final class PlatformRegistryAuth implements RegistryAuth {
     private RegistryAccess accessOf(Caller caller) {
         Map<String, String> orgByName = orgs.memberships(caller).stream()
                 .collect(Collectors.toMap(Orgs.Membership::orgName, Orgs.Membership::orgId, (a, b) -> a));
-        return new Member(caller, orgByName, repositories);
+        return new Member(caller, orgByName, repositories, locations);
     }
 
     /**
@@ -86,7 +88,8 @@ final class PlatformRegistryAuth implements RegistryAuth {
         }
     }
 
-    private record Member(Caller caller, Map<String, String> orgByName, Repositories repositories)
+    private record Member(
+            Caller caller, Map<String, String> orgByName, Repositories repositories, RepositoryLocations locations)
             implements RegistryAccess {
         @Override
         public boolean allows(String repository, Action action) {
@@ -95,11 +98,8 @@ final class PlatformRegistryAuth implements RegistryAuth {
                 case PULL -> "releases:read";
                 case PUSH, DELETE -> "releases:write";
             };
-            // A repository belongs to the whole org, so tokens with a narrower reach have no access.
-            TokenBinding binding = caller.binding();
             return orgId != null
-                    && (binding == null || !binding.narrow())
-                    && caller.mayInOrg(orgId, scope)
+                    && caller.may(scope, locations.of(orgId, repository))
                     // Org names can be reused, but the new org does not inherit the old one's repositories.
                     && repositories
                             .owner(repository)

@@ -83,6 +83,7 @@ public final class RegistryFeature implements Feature {
                         wiring.orgs(),
                         wiring.pullTokens(),
                         repositories,
+                        new RepositoryLocations(wiring.state()),
                         () -> wiring.dispatcher().get().mayBeStale()));
         this.references = new ReferencedBlobs(wiring.state());
         this.upkeep = new BlobUpkeep(

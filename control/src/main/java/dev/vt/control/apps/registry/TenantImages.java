@@ -3,7 +3,9 @@ package dev.vt.control.apps.registry;
 import dev.vt.control.apps.release.ImageLookup;
 import dev.vt.control.apps.release.ImageSource;
 import dev.vt.control.apps.release.ReleaseImage;
+import dev.vt.control.apps.release.Releases;
 import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.resource.StateReader;
 import dev.vt.images.ImageReference;
 import dev.vt.images.RegistryCredentials;
 import dev.vt.images.RegistryHost;
@@ -21,12 +23,17 @@ import java.util.function.Function;
  * built-in registry. The server reads the built-in registry with its own token, so this class is the only check that a release passes.
  */
 public final class TenantImages implements ImageLookup {
+    private final RepositoryLocations locations;
+    private final Releases releases;
     private final ImageSource source;
     private final Registries registries;
     private final Function<String, Optional<String>> orgName;
 
     /** @param orgName by org id */
-    public TenantImages(ImageSource source, Registries registries, Function<String, Optional<String>> orgName) {
+    public TenantImages(
+            StateReader state, ImageSource source, Registries registries, Function<String, Optional<String>> orgName) {
+        this.locations = new RepositoryLocations(state);
+        this.releases = new Releases(state);
         this.source = source;
         this.registries = registries;
         this.orgName = orgName;
@@ -45,7 +52,25 @@ public final class TenantImages implements ImageLookup {
                             "there is no image " + reference + " in this org's part of the registry")
                     .withHint("push it below " + parsed.host() + "/" + name + "/"));
         }
-        return builtIn(parsed);
+        return org.reach().contains(locations.of(org.orgId(), parsed.path())) ? builtIn(parsed) : released(org, parsed);
+    }
+
+    /** Outside the repositories of their grants, callers may use only the images that their apps' releases already have. */
+    private ReleaseImage released(OrgScope org, ImageReference reference) {
+        try {
+            ReleaseImage image = builtIn(reference);
+            if (releases.anyUses(org, image)) {
+                return image;
+            }
+        } catch (ProblemException e) {
+            if (e.problem().code() != ErrorCode.IMAGE_NOT_FOUND) {
+                throw e;
+            }
+        }
+        throw new ProblemException(Problem.of(
+                        ErrorCode.IMAGE_NOT_FOUND,
+                        "there is no image " + reference + " in the repositories of your grants")
+                .withHint("vt image push ARCHIVE NAME:TAG"));
     }
 
     /** For a standalone VM: an operator may use every image of the built-in registry, and no org's login. */

@@ -55,6 +55,7 @@ final class ReleaseHandlers {
     private Reply list(Call call) {
         App app = apps.require(call.org(), call.pathParameter("app_id"));
         return state.read(handle -> ListQuery.of("releases")
+                .sharedByEnvs()
                 .in(call.org())
                 .equal("app_id", app.id())
                 .page(call, handle, (row, context) -> Release.summary(row)));

@@ -3,6 +3,7 @@ package dev.vt.control.apps.release;
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.apps.app.Apps;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.AggregateRow;
@@ -61,6 +62,20 @@ public final class Releases {
                 .filter(release ->
                         ReleaseContent.key(release.images(), release.manifest()).equals(content))
                 .findFirst());
+    }
+
+    /** Whether a release that the caller's grants make visible has this image. */
+    public boolean anyUses(OrgScope org, ReleaseImage image) {
+        return state
+                .read(handle -> handle.select(
+                                "SELECT * FROM releases WHERE id IN (SELECT id FROM " + IMAGES
+                                        + " WHERE org_id = ? AND image_digest = ?)",
+                                org.orgId(),
+                                image.digest())
+                        .map((row, _) -> AggregateRow.of(row))
+                        .list())
+                .stream()
+                .anyMatch(release -> org.reach().containsOrHasParent(release.id(), Location.of(release.owner())));
     }
 
     /** The number the app's next release gets. */

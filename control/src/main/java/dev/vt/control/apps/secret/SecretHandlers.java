@@ -228,7 +228,7 @@ final class SecretHandlers {
     private Reply copy(Call call) {
         Copy body = RequestReader.read(call.bodyObject(), Copy.class);
         Env source = reachable(call, body.fromEnvId());
-        Permissions.requireScope(call, "deploys:write");
+        Permissions.requireScope(call, "deploys:write", source.owner());
         Protection.requireAdmin(call, source, "copying its secrets");
         try (SecretBundle all = content(source)) {
             Map<String, SecretBytes> values = new TreeMap<>(all.values());

@@ -3,6 +3,7 @@ package dev.vt.control.cluster.event;
 import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.iam.auth.ResourceDirectory;
 import dev.vt.eventlog.EventReader;
 import java.util.List;
 import java.util.function.Supplier;
@@ -11,8 +12,8 @@ import java.util.function.Supplier;
 public final class EventFeature implements Feature {
     private final EventHandlers handlers;
 
-    public EventFeature(EventReader events, Supplier<LimitsSection> limits) {
-        this.handlers = new EventHandlers(events, limits);
+    public EventFeature(EventReader events, ResourceDirectory directory, Supplier<LimitsSection> limits) {
+        this.handlers = new EventHandlers(events, directory, limits);
     }
 
     /** Returns the number of open event streams. */

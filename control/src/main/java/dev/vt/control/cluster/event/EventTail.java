@@ -7,6 +7,7 @@ import dev.vt.eventlog.EventReader;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.Json;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /** Streams the log to one client: each event once, and a {@code head} message every ten seconds. Runs on one thread. */
 final class EventTail {
@@ -16,12 +17,14 @@ final class EventTail {
 
     private final EventReader events;
     private final EventFilter filter;
+    private final Predicate<StoredEvent> visible;
     private volatile long cursor;
     private long lastHead = System.nanoTime();
 
-    EventTail(EventReader events, EventFilter filter, long after) {
+    EventTail(EventReader events, EventFilter filter, Predicate<StoredEvent> visible, long after) {
         this.events = events;
         this.filter = filter;
+        this.visible = visible;
         this.cursor = after;
     }
 
@@ -35,7 +38,9 @@ final class EventTail {
         while (!sink.ended()) {
             EventReader.Page page = events.read(cursor, READ, filter);
             for (StoredEvent event : page.events()) {
-                sink.send("event", Long.toString(event.eventId()), EventJson.write(event));
+                if (visible.test(event)) {
+                    sink.send("event", Long.toString(event.eventId()), EventJson.write(event));
+                }
             }
             cursor = Math.max(cursor, page.scannedTo());
             if (System.nanoTime() - lastHead >= HEAD_EVERY.toNanos()) {

@@ -17,6 +17,7 @@ import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
+import dev.vt.control.iam.auth.Owners;
 import dev.vt.control.iam.auth.TokenSecrets;
 import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
@@ -398,7 +399,9 @@ final class ExecHandlers {
 
     private void refuseIfProtected(Call call, String envId, @Nullable String reason, String what) {
         boolean guarded = envProtected.test(call.org().orgId(), envId);
-        if (guarded && !Protection.mayChange(call.caller(), call.org().orgId(), envId)) {
+        if (guarded
+                && !Protection.mayChange(
+                        call.caller(), new Owners(state).find(envId).orElseThrow(Refusals::notFound))) {
             throw new ProblemException(
                     Problem.of(ErrorCode.PROTECTED_ENV, what + " a protected environment needs an admin of the org"));
         }

@@ -4,11 +4,14 @@ import dev.vt.control.apps.env.Protection;
 import dev.vt.control.framework.http.AccessWatch;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.ClusterRole;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.iam.auth.TokenAuthenticator;
 import dev.vt.eventlog.Actor;
+import dev.vt.eventlog.Owner;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
@@ -47,10 +50,11 @@ final class ExecPermissions {
             require(now.mayOperate(VM_SCOPE), ErrorCode.FORBIDDEN);
             return;
         }
-        require(now.belongsTo(org) && callers.reaches(now, env == null ? org : env), ErrorCode.NOT_FOUND);
-        require(now.mayInOrg(org, SCOPE), ErrorCode.INSUFFICIENT_SCOPE);
+        Optional<Owner> owner = callers.withinBinding(now, env == null ? org : env);
+        require(now.belongsTo(org) && owner.isPresent(), ErrorCode.NOT_FOUND);
+        require(now.may(SCOPE, Location.of(owner.orElseThrow())), ErrorCode.INSUFFICIENT_SCOPE);
         require(
-                env == null || !envProtected.test(org, env) || Protection.mayChange(now, org, env),
+                env == null || !envProtected.test(org, env) || Protection.mayChange(now, owner.orElseThrow()),
                 ErrorCode.PROTECTED_ENV);
     }
 

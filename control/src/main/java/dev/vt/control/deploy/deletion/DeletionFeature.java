@@ -88,8 +88,8 @@ public final class DeletionFeature implements Feature {
         String parameter = kind + "_id";
         String path = "/v1/orgs/{org_id}/" + kind + "s/{" + parameter + "}/deletion";
         Handler plan = call -> {
-            PLAN_SCOPES.forEach(scope -> Permissions.requireScope(call, scope));
             R resource = resources.require(call.org(), call.pathParameter(parameter));
+            PLAN_SCOPES.forEach(scope -> Permissions.requireScope(call, scope, resource.owner()));
             return Reply.ok(RecordJson.write(new DeletionPlan(contents.apply(resource))));
         };
         // A retry must succeed after the resource was deleted.
@@ -136,7 +136,7 @@ public final class DeletionFeature implements Feature {
         Endpoint endpoint = Objects.requireNonNull(deletes.get(step.kind() + "s.delete"), step.kind());
         Map<String, String> path = Map.of("org_id", call.org().orgId(), step.kind() + "_id", step.id());
         Caller.SignIn session = call.caller().session();
-        Permissions.refusal(endpoint, call.caller(), path, owners::find)
+        Permissions.refusal(endpoint, call.caller(), path, owners::locate)
                 .or(() -> session != null && endpoint.safeguards().stepUp()
                         ? Gatekeeper.stepUp(session, clock.instant())
                         : Optional.empty())

@@ -13,6 +13,7 @@ import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.json.RecordJson;
@@ -186,6 +187,7 @@ final class DeployHandlers {
                                     only,
                                     body.planHash(),
                                     Boolean.TRUE.equals(body.allowDestructive()),
+                                    call.caller().administers(Location.of(env.owner())),
                                     isAdmin(call)));
                 },
                 reader(call));
@@ -197,6 +199,9 @@ final class DeployHandlers {
         if (body.releaseId() != null) {
             new Checks().id("/release_id", body.releaseId(), "rel").done();
         }
+        Location location = Location.of(deploys.require(call.org(), call.pathParameter("deploy_id"))
+                .row()
+                .owner());
         return mutations.run(
                 call,
                 draft -> rollbacks.start(
@@ -208,6 +213,7 @@ final class DeployHandlers {
                                 Set.of(),
                                 body.planHash(),
                                 Boolean.TRUE.equals(body.allowDestructive()),
+                                call.caller().administers(location),
                                 isAdmin(call))),
                 reader(call));
     }

@@ -42,9 +42,20 @@ final class DeployWriter {
 
     /**
      * @param only the process types to deploy; all if empty
-     * @param admin whether the caller is an admin of the org
+     * @param admin whether the caller is an admin of the environment
+     * @param orgAdmin whether the caller is an admin of the whole org
      */
-    record Request(String kind, Set<String> only, @Nullable String planHash, boolean allowDestructive, boolean admin) {}
+    record Request(
+            String kind,
+            Set<String> only,
+            @Nullable String planHash,
+            boolean allowDestructive,
+            boolean admin,
+            boolean orgAdmin) {
+        Request(String kind, Set<String> only, @Nullable String planHash, boolean allowDestructive, boolean orgAdmin) {
+            this(kind, only, planHash, allowDestructive, orgAdmin, orgAdmin);
+        }
+    }
 
     private final Deploys deploys;
     private final DesiredReleases desired;
@@ -203,7 +214,7 @@ final class DeployWriter {
                 .id("deploy", id)
                 .resource(id)
                 .started("deploy", id);
-        if (!request.admin()) {
+        if (!request.orgAdmin()) {
             routes.refuseJoining(draft, env, plan.routes());
         }
         supersedeGated(draft, env, id);

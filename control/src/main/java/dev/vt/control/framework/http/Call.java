@@ -88,10 +88,11 @@ public final class Call {
 
     /** Returns the org in the path, of which the caller is a member. */
     public OrgScope org() {
-        if (!(endpoint.access() instanceof Access.InOrg)) {
+        if (!(endpoint.access() instanceof Access.InOrg(String scope))) {
             throw new IllegalStateException("no org: " + endpoint.operation());
         }
-        return new OrgScope(pathParameter("org_id"), caller().binding());
+        String orgId = pathParameter("org_id");
+        return new OrgScope(orgId, caller().binding(), caller().reach(orgId, scope));
     }
 
     /** The request's path without the query. */

@@ -1,7 +1,10 @@
 package dev.vt.control.framework.http;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.vt.eventlog.Actor;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param scopes the token's scopes
  * @param operator whether the user has the operator flag, or an operator created the principal with cluster scopes
  * @param orgScopes for each of the caller's orgs, the scopes that the caller's role allows
- * @param roles the role in each org, for display: {@code owner} to {@code readonly}, or {@code service_principal}
+ * @param roles the role in each org, for display: {@code owner} to {@code readonly}, {@code guest}, or {@code service_principal}
  * @param binding the resource that the token is bound to, or null if it is unrestricted
  * @param expiresAt when the token expires
  * @param session the console session, or null for a bearer token
+ * @param grants the grants in all orgs; those on a whole org are also part of {@code orgScopes}
  */
 public record Caller(
         Actor actor,
@@ -27,7 +31,8 @@ public record Caller(
         Map<String, String> roles,
         @Nullable TokenBinding binding,
         Instant expiresAt,
-        @Nullable SignIn session) {
+        @Nullable SignIn session,
+        List<HeldGrant> grants) {
     /**
      * A console session.
      *
@@ -49,6 +54,7 @@ public record Caller(
         scopes = Set.copyOf(scopes);
         orgScopes = Map.copyOf(orgScopes);
         roles = Map.copyOf(roles);
+        grants = List.copyOf(grants);
     }
 
     /** The id the token is bound to, or null. */
@@ -62,11 +68,36 @@ public record Caller(
                 && (binding == null || binding.orgId().equals(orgId));
     }
 
-    /** Whether both the caller's role in the org and the token have the scope. */
+    /** Whether the caller has the scope on the whole org, and the token has it too. */
     public boolean mayInOrg(String orgId, String scope) {
         return belongsTo(orgId)
                 && scopes.contains(scope)
                 && orgScopes.getOrDefault(orgId, Set.of()).contains(scope);
+    }
+
+    /** Returns where in the org the caller has the scope, by a role in the org or by grants. Empty if the token lacks it. */
+    public Reach reach(String orgId, String scope) {
+        if (mayInOrg(orgId, scope)) {
+            return Reach.wholeOrg(orgId);
+        }
+        return new Reach(grantsIn(orgId).stream()
+                .filter(grant -> scopes.contains(scope) && grant.scopes().contains(scope))
+                .map(HeldGrant::location)
+                .toList());
+    }
+
+    public List<HeldGrant> grantsIn(String orgId) {
+        return belongsTo(orgId)
+                ? grants.stream().filter(grant -> grant.orgId().equals(orgId)).toList()
+                : List.of();
+    }
+
+    /** Whether the caller has the scope at a location, and the token's scopes and binding allow it. */
+    public boolean may(String scope, Location location) {
+        String orgId = location.owner().orgId();
+        return orgId != null
+                && reach(orgId, scope).contains(location)
+                && (binding == null || binding.place(location.owner()) == TokenBinding.Place.INSIDE);
     }
 
     public boolean owns(String orgId) {
@@ -76,6 +107,14 @@ public record Caller(
     /** Whether the caller has the admin role or a higher one in the org, regardless of the token's scopes. */
     public boolean administers(String orgId) {
         return orgScopes.getOrDefault(orgId, Set.of()).contains("orgs:admin");
+    }
+
+    /** Whether the caller is an admin of the org, or was granted that role at a location. */
+    public boolean administers(Location location) {
+        return administers(requireNonNull(location.owner().orgId()))
+                || grants.stream()
+                        .anyMatch(grant -> grant.scopes().contains("orgs:admin")
+                                && grant.location().contains(location));
     }
 
     public boolean mayOperate(String scope) {

@@ -142,7 +142,7 @@ public final class Dispatcher implements AutoCloseable {
                             "this server has not yet applied the event in Vt-Min-Event-Id"));
         }
         Gate.AccessRequest accessRequest = new Gate.AccessRequest(
-                endpoint, request.requestId(), request.parameters(), request.headers(), request.remoteAddress());
+                endpoint, request.requestId(), request.parameters(), request.headers(), request.remoteAddress(), null);
         Caller caller;
         Map<String, String> limits = new TreeMap<>();
         try {
@@ -166,6 +166,7 @@ public final class Dispatcher implements AutoCloseable {
         long head = barrier.head();
         Reply reply;
         try {
+            gate.checkReferences(call);
             reply = endpoint.handler().handle(call);
         } catch (ProblemException e) {
             gate.refused(accessRequest, caller, e.problem());
@@ -177,7 +178,7 @@ public final class Dispatcher implements AutoCloseable {
                     "Vt-Staleness-Ms",
                     Long.toString(role.sinceLeader().orElse(Duration.ZERO).toMillis()));
         }
-        return new Outcome.Replied(reply, accessRequest);
+        return new Outcome.Replied(reply, accessRequest.admittedAs(caller));
     }
 
     /** The largest body of a request to this endpoint, in bytes. */

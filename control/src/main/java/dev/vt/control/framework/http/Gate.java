@@ -13,13 +13,19 @@ public interface Gate {
      *
      * @param path the path parameters
      * @param headers names in lower case
+     * @param admitted the caller at the time of admission; null until then, and on a public endpoint
      */
     record AccessRequest(
             Endpoint endpoint,
             String requestId,
             Map<String, String> path,
             Map<String, String> headers,
-            String remoteAddress) {
+            String remoteAddress,
+            @Nullable Caller admitted) {
+        AccessRequest admittedAs(@Nullable Caller caller) {
+            return new AccessRequest(endpoint, requestId, path, headers, remoteAddress, caller);
+        }
+
         public Optional<String> header(String name) {
             return Optional.ofNullable(headers.get(name));
         }
@@ -58,6 +64,9 @@ public interface Gate {
      */
     @Nullable
     Caller admit(AccessRequest accessRequest, Map<String, String> answerHeaders);
+
+    /** Throws {@link ProblemException} if the query or the body of an admitted call names a resource outside the caller's grants. */
+    void checkReferences(Call call);
 
     /**
      * Reports that the handler refused an admitted request. Permission denials are recorded if the endpoint is audited.

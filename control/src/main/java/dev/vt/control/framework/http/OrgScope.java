@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * forgotten. Only {@link Call#org} and the control plane's reconcilers create instances.
  *
  * @param binding the resource that the caller's token is bound to, or null for the whole org
+ * @param reach where the caller has the endpoint's scope
  */
-public record OrgScope(String orgId, @Nullable TokenBinding binding) {
+public record OrgScope(String orgId, @Nullable TokenBinding binding, Reach reach) {
     public OrgScope(String orgId) {
-        this(orgId, null);
+        this(orgId, null, Reach.wholeOrg(orgId));
     }
 }

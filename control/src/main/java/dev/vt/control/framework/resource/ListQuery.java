@@ -1,11 +1,15 @@
 package dev.vt.control.framework.resource;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.PageRequest;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.http.TokenBinding;
+import dev.vt.eventlog.Owner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +31,8 @@ public final class ListQuery {
     private final String select;
     private final StringBuilder where = new StringBuilder("TRUE");
     private final Map<String, Object> bindings = new LinkedHashMap<>();
+    private @Nullable String siteColumn;
+    private boolean sharedByEnvs;
 
     private ListQuery(String select) {
         this.select = select;
@@ -37,9 +43,21 @@ public final class ListQuery {
         return new ListQuery("SELECT * FROM " + from);
     }
 
+    /** Sets the SQL expression for a row's site, before {@link #in(OrgScope)}. Without it, a grant on a site matches no row. */
+    public ListQuery withSite(String column) {
+        siteColumn = column;
+        return this;
+    }
+
+    /** Lets a grant on an environment match all rows of its app. Call it before {@link #in(OrgScope)}. */
+    public ListQuery sharedByEnvs() {
+        sharedByEnvs = true;
+        return this;
+    }
+
     /**
      * Restricts a view of aggregates to the org. A token bound to a project, app or environment sees only that
-     * resource, its contents and its ancestors.
+     * resource, its contents and its ancestors. So does a caller who has the scope only by grants.
      */
     public ListQuery in(OrgScope org) {
         equal("org_id", org.orgId());
@@ -51,7 +69,33 @@ public final class ListQuery {
             below = level("project_id", binding.project(), below);
             where.append(" AND ").append(below);
         }
+        if (!org.reach().isWholeOrg()) {
+            where.append(" AND (FALSE");
+            org.reach().parts().forEach(part -> where.append(" OR ").append(granted(part)));
+            where.append(')');
+        }
         return this;
+    }
+
+    private String granted(Location part) {
+        Owner owner = part.owner();
+        if (part.siteId() != null) {
+            return siteColumn == null ? "FALSE" : equality(siteColumn, part.siteId());
+        }
+        String projectId = requireNonNull(owner.projectId());
+        if (owner.appId() == null) {
+            return equality("project_id", projectId);
+        }
+        String inside = owner.envId() == null || sharedByEnvs
+                ? equality("app_id", owner.appId())
+                : equality("env_id", owner.envId());
+        return String.join(" OR ", inside, equality("id", projectId), equality("id", owner.appId()));
+    }
+
+    private String equality(String column, Object value) {
+        String name = "p" + bindings.size();
+        bindings.put(name, value);
+        return column + " = :" + name;
     }
 
     private String level(String column, @Nullable String id, String below) {
@@ -64,9 +108,7 @@ public final class ListQuery {
     }
 
     public ListQuery equal(String column, Object value) {
-        String name = "p" + bindings.size();
-        where.append(" AND ").append(column).append(" = :").append(name);
-        bindings.put(name, value);
+        where.append(" AND ").append(equality(column, value));
         return this;
     }
 

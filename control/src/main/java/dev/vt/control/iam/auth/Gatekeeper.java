@@ -2,6 +2,7 @@ package dev.vt.control.iam.auth;
 
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Authenticator;
+import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.Gate;
 import dev.vt.control.framework.http.HttpMethod;
@@ -49,7 +50,7 @@ public final class Gatekeeper implements Gate {
     public static final Duration PASSWORD_AGE = Duration.ofMinutes(10);
 
     private final Authenticator authenticator;
-    private final Owners owners;
+    private final Authorizer authorizer;
     private final RateLimiter limiter;
     private final Supplier<RateLimiter.Limits> limits;
     private final DenyAudits denials;
@@ -60,7 +61,7 @@ public final class Gatekeeper implements Gate {
     /** @param tls whether clients use {@code https}, which is part of their origin */
     public Gatekeeper(
             Authenticator authenticator,
-            Owners owners,
+            Authorizer authorizer,
             RateLimiter limiter,
             Supplier<RateLimiter.Limits> limits,
             DenyAudits denials,
@@ -68,7 +69,7 @@ public final class Gatekeeper implements Gate {
             Clock clock,
             boolean tls) {
         this.authenticator = authenticator;
-        this.owners = owners;
+        this.authorizer = authorizer;
         this.limiter = limiter;
         this.limits = limits;
         this.denials = denials;
@@ -85,9 +86,7 @@ public final class Gatekeeper implements Gate {
         }
         Caller caller = authenticate(accessRequest);
         count(accessRequest, caller, answerHeaders);
-        Optional<Problem> refusal = Permissions.refusal(
-                        accessRequest.endpoint(), caller, accessRequest.path(), owners::find)
-                .or(() -> stepUp(accessRequest, caller));
+        Optional<Problem> refusal = authorizer.refusal(accessRequest, caller).or(() -> stepUp(accessRequest, caller));
         if (refusal.isPresent()) {
             denied(accessRequest, caller, refusal.get());
             throw new ProblemException(refusal.get());
@@ -99,6 +98,11 @@ public final class Gatekeeper implements Gate {
                             .withHint("send the resource_version that you last read, in double quotes"));
         }
         return caller;
+    }
+
+    @Override
+    public void checkReferences(Call call) {
+        authorizer.checkReferences(call);
     }
 
     @Override
@@ -117,10 +121,9 @@ public final class Gatekeeper implements Gate {
 
     @Override
     public void recheck(AccessRequest accessRequest) {
-        Permissions.refusal(accessRequest.endpoint(), credential(accessRequest), accessRequest.path(), owners::find)
-                .ifPresent(problem -> {
-                    throw new ProblemException(problem);
-                });
+        authorizer.refusal(accessRequest, credential(accessRequest)).ifPresent(problem -> {
+            throw new ProblemException(problem);
+        });
     }
 
     private Caller authenticate(AccessRequest accessRequest) {

@@ -1,5 +1,6 @@
 package dev.vt.control.iam.auth;
 
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Owner;
 import java.util.Optional;
@@ -16,6 +17,11 @@ public final class Owners {
     /** Also finds the owner of a deleted resource. */
     public Optional<Owner> find(String id) {
         return state.read(handle -> find(handle, id));
+    }
+
+    /** Returns the location of a resource outside sites. */
+    public Optional<Location> locate(String id) {
+        return find(id).map(Location::of);
     }
 
     static Optional<Owner> find(Handle handle, String id) {

@@ -4,19 +4,24 @@ import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.HeldGrant;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a caller may call an endpoint. The permissions are the intersection of the role, the token's scopes
+ * Decides whether a caller may call an endpoint. The permissions are the intersection of the role and the grants, the token's scopes
  * and the token's {@code resource}; anything not allowed is denied. Pure. The additional rules of protected
  * environments are in {@code apps.env.Protection}.
  */
@@ -40,11 +45,14 @@ public final class Permissions {
 
     /**
      * @param path the request's path parameters
-     * @param owners looks up the owner of an id, including deleted resources
+     * @param locations looks up the location of an id, including deleted resources
      * @return the reason for denial, or empty if the call is allowed
      */
     public static Optional<Problem> refusal(
-            Endpoint endpoint, Caller caller, Map<String, String> path, Function<String, Optional<Owner>> owners) {
+            Endpoint endpoint,
+            Caller caller,
+            Map<String, String> path,
+            Function<String, Optional<Location>> locations) {
         return switch (endpoint.access()) {
             case Access.Anonymous() -> Optional.empty();
             case Access.AnyToken(String scope) ->
@@ -60,8 +68,35 @@ public final class Permissions {
                 }
                 yield caller.mayOperate(scope) ? Optional.empty() : insufficient(scope);
             }
-            case Access.InOrg(String scope) -> inOrg(endpoint, scope, caller, path, owners);
+            case Access.InOrg(String scope) -> inOrg(endpoint, scope, caller, path, locations);
         };
+    }
+
+    /**
+     * Returns the scopes of the caller's token that a role, a grant or the operator flag backs.
+     *
+     * @param resource counts only the roles and grants that apply to this resource or to a part of it; null counts all
+     */
+    public static Set<String> heldScopes(Caller caller, @Nullable Owner resource) {
+        Set<String> held = new HashSet<>();
+        if (resource == null) {
+            // An operator becomes the owner of each org that they create, and any user may list their orgs.
+            held.addAll(caller.operator() ? Scopes.all() : Set.of("orgs:read"));
+        }
+        caller.orgScopes().forEach((orgId, scopes) -> {
+            if (resource == null || orgId.equals(resource.orgId())) {
+                held.addAll(caller.operator() && !scopes.isEmpty() ? Scopes.union(scopes, Scopes.OPERATOR) : scopes);
+            }
+        });
+        for (HeldGrant grant : caller.grants()) {
+            if (resource == null
+                    || grant.location().contains(Location.of(resource))
+                    || Location.of(resource).contains(grant.location())) {
+                held.addAll(grant.scopes());
+            }
+        }
+        held.retainAll(caller.scopes());
+        return held;
     }
 
     /** For an endpoint that needs a scope besides the one in its access rule. */
@@ -71,28 +106,37 @@ public final class Permissions {
         }
     }
 
+    /** Like {@link #requireScope(Call, String)}, but a grant that contains the resource is sufficient. */
+    public static void requireScope(Call call, String scope, Owner resource) {
+        if (!call.caller().reach(call.org().orgId(), scope).contains(Location.of(resource))) {
+            throw new ProblemException(insufficient(scope).orElseThrow());
+        }
+    }
+
     private static Optional<Problem> inOrg(
             Endpoint endpoint,
             String scope,
             Caller caller,
             Map<String, String> path,
-            Function<String, Optional<Owner>> owners) {
+            Function<String, Optional<Location>> locations) {
         String orgId = path.getOrDefault("org_id", "");
         if (!caller.belongsTo(orgId)) {
             return notFound();
         }
         boolean inside = true;
+        Map<String, Location> named = new HashMap<>();
         for (Map.Entry<String, String> parameter : path.entrySet()) {
             if (parameter.getKey().equals("org_id") || !parameter.getKey().endsWith("_id")) {
                 continue;
             }
-            Optional<Owner> owner = owners.apply(parameter.getValue());
+            Optional<Location> location = locations.apply(parameter.getValue());
             // Every id below an org must belong to that org. Unknown and foreign ids get the same response, before any
             // other check, so that a caller cannot probe for other orgs' ids.
-            if (owner.isEmpty() || !orgId.equals(owner.get().orgId())) {
+            if (location.isEmpty() || !orgId.equals(location.get().owner().orgId())) {
                 return notFound();
             }
-            switch (place(caller, owner.get())) {
+            named.put(parameter.getValue(), location.get());
+            switch (place(caller, location.get().owner())) {
                 case OUTSIDE -> {
                     return notFound();
                 }
@@ -109,7 +153,9 @@ public final class Permissions {
                     "the token is bound to " + caller.tokenResource() + ", which does not include this resource"));
         }
         if (!caller.mayInOrg(orgId, scope)) {
-            return insufficient(scope);
+            return caller.grantsIn(orgId).isEmpty()
+                    ? insufficient(scope)
+                    : GrantPermissions.refusal(endpoint, scope, caller, orgId, named);
         }
         if (endpoint.safeguards().ownerOnly() && !caller.owns(orgId)) {
             return Optional.of(Problem.of(ErrorCode.FORBIDDEN, "only an owner of the org may do this"));

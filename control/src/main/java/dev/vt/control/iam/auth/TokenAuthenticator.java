@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Caller;
+import dev.vt.control.framework.http.HeldGrant;
 import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Actor;
+import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.SideRecord;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -17,12 +19,15 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -53,12 +58,29 @@ public final class TokenAuthenticator implements Authenticator {
         }
     }
 
-    private record Memberships(Map<String, Set<String>> scopes, Map<String, String> roles) {}
+    private record Memberships(Map<String, Set<String>> scopes, Map<String, String> roles) {
+        /** Any grant makes its holder a guest of the org. A grant on the whole org adds to the role. */
+        void add(HeldGrant grant) {
+            String orgId = grant.orgId();
+            scopes.putIfAbsent(orgId, Set.of());
+            roles.putIfAbsent(orgId, "guest");
+            if (grant.location().isWholeOrg()) {
+                scopes.merge(orgId, grant.scopes(), Scopes::union);
+                Stream.of(roles.get(orgId), grant.role())
+                        .flatMap(name -> Role.of(name).stream())
+                        .max(Comparator.comparingInt(role -> role.scopes().size()))
+                        .ifPresent(highest -> roles.put(orgId, highest.text()));
+            }
+        }
+    }
 
     private final StateReader state;
     private final Clock clock;
+    private final BiFunction<Handle, String, List<HeldGrant>> grantsOfUser;
 
-    public TokenAuthenticator(StateReader state, Clock clock) {
+    public TokenAuthenticator(
+            StateReader state, Clock clock, BiFunction<Handle, String, List<HeldGrant>> grantsOfUser) {
+        this.grantsOfUser = grantsOfUser;
         this.state = state;
         this.clock = clock;
     }
@@ -114,13 +136,11 @@ public final class TokenAuthenticator implements Authenticator {
         return ofPrincipal(content, Instant.MAX);
     }
 
-    /** Returns whether the resource with this id is within the resource that the caller's token is bound to. */
-    public boolean reaches(Caller caller, String id) {
+    /** Returns the owner of a resource, unless it is outside the resource that the caller's token is bound to. */
+    public Optional<Owner> withinBinding(Caller caller, String id) {
         TokenBinding binding = caller.binding();
-        return binding == null
-                || state.read(handle -> Owners.find(handle, id))
-                        .filter(owner -> binding.place(owner) == TokenBinding.Place.INSIDE)
-                        .isPresent();
+        return state.read(handle -> Owners.find(handle, id))
+                .filter(owner -> binding == null || binding.place(owner) == TokenBinding.Place.INSIDE);
     }
 
     private SideRecord record(String secret, String unknown) {
@@ -153,6 +173,8 @@ public final class TokenAuthenticator implements Authenticator {
                 throw refusal(ErrorCode.USER_DISABLED, "the user is disabled");
             }
             Memberships memberships = memberships(handle, row.userId(), row.email());
+            List<HeldGrant> grants = grantsOfUser.apply(handle, row.userId());
+            grants.forEach(memberships::add);
             return new Caller(
                     new Actor("user", row.userId()),
                     tokenId,
@@ -162,7 +184,8 @@ public final class TokenAuthenticator implements Authenticator {
                     memberships.roles(),
                     binding(handle, row.resource()),
                     end == null || row.expiresAt().isBefore(end) ? row.expiresAt() : end,
-                    session);
+                    session,
+                    grants);
         });
     }
 
@@ -185,7 +208,8 @@ public final class TokenAuthenticator implements Authenticator {
                     Map.of(row.orgId(), "service_principal"),
                     binding(handle, row.resource()),
                     end,
-                    null);
+                    null,
+                    List.of());
         });
     }
 

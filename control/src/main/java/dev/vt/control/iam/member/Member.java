@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /** A row of the {@code org_members} view. */
-record Member(AggregateRow row, @Nullable String userId, String email, Role role) {
+public record Member(AggregateRow row, @Nullable String userId, String email, Role role) {
     static Member of(ResultSet row) throws SQLException {
         return new Member(
                 AggregateRow.of(row),

@@ -14,8 +14,14 @@ import java.util.List;
 public final class MemberFeature implements Feature {
     private final MemberHandlers handlers;
 
-    public MemberFeature(Mutations mutations, StateReader state, Members members, Users users, RoleChanges roles) {
-        this.handlers = new MemberHandlers(mutations, state, members, users, roles);
+    public MemberFeature(
+            Mutations mutations,
+            StateReader state,
+            Members members,
+            Users users,
+            RoleChanges roles,
+            MemberRemovals removals) {
+        this.handlers = new MemberHandlers(mutations, state, members, users, roles, removals);
     }
 
     @Override

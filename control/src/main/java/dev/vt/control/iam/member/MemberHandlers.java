@@ -43,13 +43,21 @@ final class MemberHandlers {
     private final Members members;
     private final Users users;
     private final RoleChanges roles;
+    private final MemberRemovals removals;
 
-    MemberHandlers(Mutations mutations, StateReader state, Members members, Users users, RoleChanges roles) {
+    MemberHandlers(
+            Mutations mutations,
+            StateReader state,
+            Members members,
+            Users users,
+            RoleChanges roles,
+            MemberRemovals removals) {
         this.mutations = mutations;
         this.state = state;
         this.members = members;
         this.users = users;
         this.roles = roles;
+        this.removals = removals;
     }
 
     List<Endpoint> endpoints() {
@@ -151,6 +159,7 @@ final class MemberHandlers {
         if (removal) {
             draft.require(new Precondition.ReleaseAll(member.key()))
                     .change(Change.delete("member", member.id(), member.email()));
+            userOf(member.userId(), member.email()).ifPresent(user -> removals.removed(draft, orgId, user));
         } else {
             draft.change(Change.update("member", member.id(), member.email(), "role changed"));
         }
@@ -158,11 +167,13 @@ final class MemberHandlers {
         Audit.allowed(draft, call, removal ? "member.remove" : "member.update", member.id());
     }
 
-    /** A member who was added before having an account is matched by email address. */
     private void roleChanges(Draft draft, @Nullable String userId, String email) {
-        Optional.ofNullable(userId)
-                .or(() -> users.byEmail(email).map(User::id))
-                .ifPresent(person -> roles.changed(draft, person));
+        userOf(userId, email).ifPresent(user -> roles.changed(draft, user));
+    }
+
+    /** A member who was added before having an account is matched by email address. */
+    private Optional<String> userOf(@Nullable String userId, String email) {
+        return Optional.ofNullable(userId).or(() -> users.byEmail(email).map(User::id));
     }
 
     private static MemberDecider.Facts facts(Call call, Optional<Member> otherOwner) {

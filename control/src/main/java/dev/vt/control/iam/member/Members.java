@@ -10,6 +10,7 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
+import java.util.List;
 import java.util.Optional;
 
 /** The facade for org members: looks them up and adds an org's first owner. Thread-safe. */
@@ -27,6 +28,13 @@ public final class Members {
                 .bind("id", id)
                 .map((row, context) -> Member.of(row))
                 .findOne());
+    }
+
+    public List<Member> inOrg(String orgId) {
+        return state.read(
+                handle -> handle.select("SELECT * FROM org_members WHERE org_id = ? AND deleted_at IS NULL", orgId)
+                        .map((row, _) -> Member.of(row))
+                        .list());
     }
 
     /** Returns any owner of the org other than this member. */

@@ -55,6 +55,13 @@ public final class Orgs {
                 .list();
     }
 
+    public static boolean developersMayExec(Handle handle, String orgId) {
+        return handle.select("SELECT developers_may_exec FROM orgs WHERE id = ?", orgId)
+                .mapTo(Boolean.class)
+                .findOne()
+                .orElse(false);
+    }
+
     public Optional<ObjectNode> json(String id) {
         return find(id).map(Org::json);
     }

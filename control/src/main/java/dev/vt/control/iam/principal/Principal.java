@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A row of the {@code service_principals} view. */
-record Principal(
+public record Principal(
         AggregateRow row,
         String name,
         String clientId,
         Set<String> scopes,
         @Nullable String resource) {
-    Principal {
+    public Principal {
         scopes = Set.copyOf(scopes);
     }
 

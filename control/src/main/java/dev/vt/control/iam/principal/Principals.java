@@ -39,6 +39,13 @@ public final class Principals {
         this.state = state;
     }
 
+    public List<Principal> inOrg(String orgId) {
+        return state.read(handle -> handle.select(
+                        "SELECT * FROM service_principals WHERE org_id = ? AND deleted_at IS NULL", orgId)
+                .map((row, _) -> Principal.of(row))
+                .list());
+    }
+
     /** Also finds a deleted principal. */
     Optional<Principal> find(OrgScope org, String id) {
         return state.read(

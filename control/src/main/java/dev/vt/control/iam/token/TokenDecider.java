@@ -27,7 +27,7 @@ final class TokenDecider {
      * The inputs to a decision besides the token's state.
      *
      * @param now the proposer's clock
-     * @param ownScopes the scopes of the caller's token
+     * @param ownScopes the scopes that both the caller's token and their roles have
      * @param ownReach the resource that the caller's token is bound to, or null
      * @param visibleOrgs the orgs that the caller belongs to
      * @param resourceOwner the owner of the requested resource, if it exists
@@ -64,7 +64,9 @@ final class TokenDecider {
         if (!missing.isEmpty()) {
             return Decision.refuse(Problem.of(
                             ErrorCode.INSUFFICIENT_SCOPE,
-                            "a token cannot grant scopes that it does not have: " + missing)
+                            "a new token cannot have scopes that your role or your current token lacks: "
+                                    + String.join(", ", missing))
+                    .withHint("vt auth status")
                     .withDetails(Map.of("scopes", List.copyOf(missing))));
         }
         if (!create.expiresAt().isAfter(facts.now())

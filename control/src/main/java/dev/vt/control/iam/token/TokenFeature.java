@@ -5,6 +5,7 @@ import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.History;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.auth.ResourceDirectory;
 import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.iam.user.Users;
 import dev.vt.eventlog.EventSchemas;
@@ -23,8 +24,9 @@ public final class TokenFeature implements Feature {
             Tokens tokens,
             Users users,
             Orgs orgs,
+            ResourceDirectory directory,
             Predicate<String> hasAuthenticator) {
-        this.handlers = new TokenHandlers(mutations, state, tokens, users, orgs, hasAuthenticator);
+        this.handlers = new TokenHandlers(mutations, state, tokens, users, orgs, directory, hasAuthenticator);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
@@ -17,11 +18,17 @@ import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.auth.Owners;
+import dev.vt.control.iam.auth.Permissions;
+import dev.vt.control.iam.auth.ResourceDirectory;
 import dev.vt.control.iam.auth.Scopes;
 import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.iam.user.Users;
+import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Decision;
+import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +58,7 @@ final class TokenHandlers {
     private final Tokens tokens;
     private final Users users;
     private final Orgs orgs;
+    private final ResourceDirectory directory;
     private final Owners owners;
     private final Predicate<String> hasAuthenticator;
 
@@ -60,6 +68,7 @@ final class TokenHandlers {
             Tokens tokens,
             Users users,
             Orgs orgs,
+            ResourceDirectory directory,
             Predicate<String> hasAuthenticator) {
         this.owners = new Owners(state);
         this.mutations = mutations;
@@ -67,6 +76,7 @@ final class TokenHandlers {
         this.tokens = tokens;
         this.users = users;
         this.orgs = orgs;
+        this.directory = directory;
         this.hasAuthenticator = hasAuthenticator;
     }
 
@@ -106,11 +116,7 @@ final class TokenHandlers {
         }
         ArrayNode memberships = out.putArray("orgs");
         orgs.memberships(caller)
-                .forEach(m -> memberships
-                        .addObject()
-                        .put("org_id", m.orgId())
-                        .put("name", m.orgName())
-                        .put("role", m.role()));
+                .forEach(org -> memberships.add(RecordJson.write(OrgAccess.of(caller, org, directory))));
         return Reply.ok(out);
     }
 
@@ -127,6 +133,11 @@ final class TokenHandlers {
     }
 
     private Reply create(Call call) {
+        if (call.caller().actor().type().equals("service_principal")) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.FORBIDDEN, "a service principal cannot create personal tokens")
+                            .withHint("vt auth login"));
+        }
         Create body = call.body(Create.class);
         Checks checks = new Checks()
                 .required("/name", body.name())
@@ -142,13 +153,17 @@ final class TokenHandlers {
         return mutations.run(
                 call,
                 draft -> {
+                    TokenDecider.Facts facts = facts(draft, caller, body.resource());
+                    // Clients ask for "all my scopes" by repeating those of their token, and a sign-in lists every
+                    // scope.
+                    boolean allOwn =
+                            scopes.equals(caller.scopes()) && !facts.ownScopes().isEmpty();
                     TokenCommand command = new TokenCommand.Create(
                             Objects.requireNonNull(body.name()),
-                            scopes,
+                            allOwn ? facts.ownScopes() : scopes,
                             body.resource(),
                             Objects.requireNonNullElse(expiresAt, draft.now().plus(DEFAULT_LIFE)));
-                    Decision<TokenEvent> decision = TokenDecider.decide(
-                            new TokenState.Absent(), command, facts(draft, caller, body.resource()));
+                    Decision<TokenEvent> decision = TokenDecider.decide(new TokenState.Absent(), command, facts);
                     switch (decision) {
                         case Decision.Refused<TokenEvent>(var problem) -> draft.refuse(problem);
                         case Decision.Accepted<TokenEvent>(var events) ->
@@ -187,12 +202,15 @@ final class TokenHandlers {
     }
 
     private TokenDecider.Facts facts(Draft draft, Caller caller, @Nullable String resource) {
+        Optional<Owner> owner = Optional.ofNullable(resource)
+                .flatMap(owners::find)
+                .filter(found -> !Permissions.heldScopes(caller, found).isEmpty());
         return new TokenDecider.Facts(
                 draft.now(),
-                caller.scopes(),
+                Permissions.heldScopes(caller, owner.orElse(null)),
                 caller.binding(),
                 caller.orgScopes().keySet(),
-                Optional.ofNullable(resource).flatMap(owners::find));
+                owner);
     }
 
     private Token find(Call call) {

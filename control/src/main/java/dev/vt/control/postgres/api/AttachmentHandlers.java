@@ -154,8 +154,9 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
     }
 
     private Env env(Call call, Draft draft) {
-        Permissions.requireScope(call, "secrets:write");
+
         Env env = services.apps().envs.require(call.org(), call.pathParameter("env_id"));
+        Permissions.requireScope(call, "secrets:write", env.owner());
         Protection.requireAdmin(call, env, "changing secrets");
         Managed.requireUnmanaged(draft, env.key());
         return env;

@@ -5,6 +5,7 @@ import dev.vt.control.apps.env.Env;
 import dev.vt.control.compute.instance.Instance;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.json.RecordJson;
@@ -95,7 +96,7 @@ record DatabaseViews(Services services) {
     }
 
     void authorize(Call call, Database database, String action) {
-        if (isProtected(database) && !call.caller().administers(call.org().orgId())) {
+        if (isProtected(database) && !call.caller().administers(Location.of(database.owner()))) {
             throw new ProblemException(Problem.of(
                     ErrorCode.PROTECTED_ENV,
                     "database " + database.name() + " has the data of a protected environment: " + action

@@ -11,6 +11,7 @@ import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.auth.ResourceDirectory;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -21,11 +22,14 @@ public final class OverviewFeature implements Feature {
 
     private final StateReader state;
     private final AppsDomain apps;
+    private final ResourceDirectory directory;
     private final List<OverviewSource> sources;
 
-    public OverviewFeature(StateReader state, AppsDomain apps, List<OverviewSource> sources) {
+    public OverviewFeature(
+            StateReader state, AppsDomain apps, ResourceDirectory directory, List<OverviewSource> sources) {
         this.state = state;
         this.apps = apps;
+        this.directory = directory;
         this.sources = List.copyOf(sources);
     }
 
@@ -72,6 +76,7 @@ public final class OverviewFeature implements Feature {
         if (orgId != null && !call.caller().belongsTo(orgId)) {
             throw Refusals.notFound();
         }
-        return new SourceReader(sources, new Visibility(call.caller(), orgId), new Targets(state, apps)::of);
+        return new SourceReader(
+                sources, new Visibility(call.caller(), orgId, directory::locate), new Targets(state, apps)::of);
     }
 }

@@ -33,7 +33,7 @@ final class SourceReader {
     ProblemList problems() {
         Result<ProblemList.Item> result = read(
                 OverviewSource.Problems.class,
-                source -> source.read().apply(owner -> visibility.maySee(source.access(), owner)).stream()
+                source -> source.read().apply(owner -> visibility.maySee(source.access(), owner, null)).stream()
                         .flatMap(problem ->
                                 visible(source, problem.subject()).map(target -> ProblemList.Item.of(problem, target))),
                 Comparator.comparing(ProblemList.Item::severity));
@@ -51,7 +51,9 @@ final class SourceReader {
     }
 
     private Stream<Target> visible(OverviewSource source, Subject subject) {
-        return visibility.maySee(source.access(), subject.owner()) ? targets.apply(subject).stream() : Stream.empty();
+        return visibility.maySee(source.access(), subject.owner(), subject.id())
+                ? targets.apply(subject).stream()
+                : Stream.empty();
     }
 
     private <S extends OverviewSource, T> Result<T> read(

@@ -82,7 +82,7 @@ public final class SiteBackupFeature extends ResourceFeature<SiteBackup, SiteBac
                         "List the backups of an org's sites, including those of deleted sites",
                         "/v1/orgs/{org_id}/site-backups",
                         READ,
-                        call -> all(),
+                        call -> all().withSite("site_id"),
                         "site_id",
                         "site_name",
                         "site_env_id",

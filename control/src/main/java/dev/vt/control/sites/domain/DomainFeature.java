@@ -98,7 +98,7 @@ public final class DomainFeature extends ResourceFeature<SiteDomain, DomainEvent
                         "List the domains of an org's sites",
                         "/v1/orgs/{org_id}/site-domains",
                         READ,
-                        call -> all(),
+                        call -> all().withSite(SiteEnvs.SITE_OF_ROW),
                         "site_env_id",
                         "hostname",
                         "include_deleted"),

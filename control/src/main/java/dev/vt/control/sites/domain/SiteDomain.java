@@ -14,7 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /** A hostname of a site environment. */
-record SiteDomain(
+public record SiteDomain(
         @JsonUnwrapped AggregateRow row,
         String hostname,
         @Schema.Id String siteEnvId,
@@ -32,7 +32,7 @@ record SiteDomain(
                     "status text NOT NULL")
             .indexedBy("site_env_id, hostname");
 
-    static final ResourceType<SiteDomain> TYPE =
+    public static final ResourceType<SiteDomain> TYPE =
             new ResourceType<>("site_domain", "sdom", Scope.ORG, TABLE, SiteDomain::of, SiteDomain.class);
 
     static SiteDomain of(ResultSet row) throws SQLException {

@@ -3,6 +3,7 @@ package dev.vt.control.sites.env;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.overview.Subject;
@@ -91,6 +92,10 @@ public record SiteEnv(
     @Override
     public AggregateKey key() {
         return TYPE.key(id());
+    }
+
+    public Location location() {
+        return new Location(row.owner(), siteId);
     }
 
     public String orgId() {

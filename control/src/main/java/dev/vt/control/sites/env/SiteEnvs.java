@@ -1,6 +1,7 @@
 package dev.vt.control.sites.env;
 
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ResourceQueries;
@@ -16,6 +17,9 @@ import java.util.List;
 public final class SiteEnvs extends ResourceQueries<SiteEnv> {
     /** The path of an environment in the HTTP API. */
     public static final String PATH = "/v1/orgs/{org_id}/site-envs/{site_env_id}";
+
+    /** The SQL expression for the site of a row that has the column {@code site_env_id}. */
+    public static final String SITE_OF_ROW = "(SELECT e.site_id FROM site_envs e WHERE e.id = site_env_id)";
 
     /** The prefix of release ids. */
     public static final String RELEASE_PREFIX = "srel";
@@ -52,6 +56,13 @@ public final class SiteEnvs extends ResourceQueries<SiteEnv> {
     public List<SiteEnv> productionOf(String orgId) {
         return select("org_id = ? AND kind = 'production' AND deleted_at IS NULL", orgId).stream()
                 .sorted(Comparator.comparing(SiteEnv::siteName))
+                .toList();
+    }
+
+    /** Returns the production environments that the caller may read, by the names of their sites. */
+    public List<SiteEnv> productionOf(OrgScope org) {
+        return productionOf(org.orgId()).stream()
+                .filter(env -> org.reach().contains(env.location()))
                 .toList();
     }
 

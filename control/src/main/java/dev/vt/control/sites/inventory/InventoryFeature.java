@@ -124,7 +124,7 @@ public final class InventoryFeature implements Feature {
 
     private ObjectNode table(Call call) {
         Instant requestedAt = inventories.requestedAt(call.org().orgId());
-        return RecordJson.write(new Table(envs.productionOf(call.org().orgId()).stream()
+        return RecordJson.write(new Table(envs.productionOf(call.org()).stream()
                 .map(env -> versions(env, requestedAt))
                 .filter(site -> mayHave(site, Update.Kind.PLUGIN, call.parameter("plugin"))
                         && mayHave(site, Update.Kind.THEME, call.parameter("theme")))

@@ -77,7 +77,7 @@ public final class JobFeature extends ResourceFeature<Job, JobEvent> implements 
                         "List the jobs of an org",
                         PATH,
                         READ,
-                        call -> all(),
+                        call -> all().withSite("site_id"),
                         "status",
                         "type",
                         "host_id",

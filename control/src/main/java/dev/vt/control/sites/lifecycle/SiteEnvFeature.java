@@ -114,7 +114,7 @@ public final class SiteEnvFeature extends ResourceFeature<SiteEnv, SiteEnvEvent>
                         "List the environments of an org's sites",
                         "/v1/orgs/{org_id}/site-envs",
                         READ,
-                        call -> all(),
+                        call -> all().withSite("site_id"),
                         "site_id",
                         "site_name",
                         "name",
@@ -201,7 +201,7 @@ public final class SiteEnvFeature extends ResourceFeature<SiteEnv, SiteEnvEvent>
             SiteEnv env = envs.require(call);
             EnvSettings wanted = patch.apply(env.settings());
             if (!env.settings().sshKeys().containsAll(wanted.sshKeys())
-                    && !call.caller().mayInOrg(env.orgId(), "sites:login")) {
+                    && !call.caller().may("sites:login", env.location())) {
                 draft.refuse(Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "adding an SSH key needs the scope sites:login"));
             }
             return lifecycle.configure(draft, env, wanted);

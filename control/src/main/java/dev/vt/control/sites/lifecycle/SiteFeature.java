@@ -7,6 +7,7 @@ import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.Reach;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.http.Signature;
 import dev.vt.control.framework.json.RecordJson;
@@ -110,7 +111,7 @@ public final class SiteFeature extends ResourceFeature<Site, SiteEvent> {
                         "List the sites of an org",
                         PATH,
                         READ,
-                        call -> all(),
+                        call -> all().withSite("id"),
                         "name",
                         "state",
                         "host_id",
@@ -171,14 +172,18 @@ public final class SiteFeature extends ResourceFeature<Site, SiteEvent> {
 
     private Reply overview(Call call) {
         String orgId = call.org().orgId();
+        Reach reach = call.org().reach();
         List<Job> unfinished = jobs.unfinished().stream()
-                .filter(job -> job.orgId().equals(orgId))
+                .filter(job ->
+                        job.orgId().equals(orgId) && reach.containsSite(job.on().siteId()))
                 .toList();
         long running = unfinished.stream()
                 .filter(job -> job.status() == JobStatus.RUNNING)
                 .count();
-        List<SiteHost> ownHosts = hosts.inOrg(orgId);
-        List<Site> ownSites = sites.inOrg(orgId);
+        List<SiteHost> ownHosts = reach.isWholeOrg() ? hosts.inOrg(orgId) : List.of();
+        List<Site> ownSites = sites.inOrg(orgId).stream()
+                .filter(site -> reach.containsSite(site.id()))
+                .toList();
         return Reply.ok(RecordJson.write(new Overview(
                 running,
                 unfinished.size() - running,

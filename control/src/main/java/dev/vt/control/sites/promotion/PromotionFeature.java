@@ -126,7 +126,7 @@ public final class PromotionFeature implements Feature {
         SiteEnv source = envs.require(call);
         SiteEnv target = facts.targetOf(source);
         PromotionGuards.Facts current =
-                facts.of(clock.instant(), source, target, request.driftCheckId(), isAdmin(call));
+                facts.of(clock.instant(), source, target, request.driftCheckId(), isAdmin(call, target));
         List<Guard> guards = PromotionGuards.evaluate(request, current);
         return Reply.ok(RecordJson.write(new SitePromotionPreview(
                 source.label(), target.label(), guards.stream().noneMatch(Guard::blocks), guards, current.check())));
@@ -138,7 +138,7 @@ public final class PromotionFeature implements Feature {
             SiteEnv source = envs.require(call);
             SiteEnv target = facts.targetOf(source);
             PromotionGuards.Facts current =
-                    facts.of(draft.now(), source, target, request.driftCheckId(), isAdmin(call));
+                    facts.of(draft.now(), source, target, request.driftCheckId(), isAdmin(call, target));
             PromotionGuards.refusal(PromotionGuards.evaluate(request, current)).ifPresent(problem -> {
                 throw new ProblemException(problem);
             });
@@ -151,7 +151,7 @@ public final class PromotionFeature implements Feature {
         });
     }
 
-    private static boolean isAdmin(Call call) {
-        return call.caller().mayInOrg(call.org().orgId(), "sites:admin");
+    private static boolean isAdmin(Call call, SiteEnv env) {
+        return call.caller().may("sites:admin", env.location());
     }
 }

@@ -69,7 +69,7 @@ public record SiteRelease(
                     "history text NOT NULL")
             .indexedBy("site_env_id, id");
 
-    static final ResourceType<SiteRelease> TYPE = new ResourceType<>(
+    public static final ResourceType<SiteRelease> TYPE = new ResourceType<>(
             "site_release", SiteEnvs.RELEASE_PREFIX, Scope.ORG, TABLE, SiteRelease::of, SiteRelease.class);
 
     static SiteRelease of(ResultSet row) throws SQLException {

@@ -33,7 +33,8 @@ public final class SiteReleaseFeature extends ResourceFeature<SiteRelease, SiteR
                         "List the releases of a site environment",
                         SiteEnvs.PATH + "/releases",
                         READ,
-                        call -> all().equal("site_env_id", envs.require(call).id()),
+                        call -> all().withSite("site_id")
+                                .equal("site_env_id", envs.require(call).id()),
                         "kind"),
                 get("Get a site release", "/v1/orgs/{org_id}/site-releases/{site_release_id}", READ));
     }

@@ -214,7 +214,7 @@ public final class RestoreFeature implements Feature {
 
     private SiteEnv confirmed(Call call, String name, boolean skipBackup) {
         SiteEnv env = envs.require(call);
-        if (skipBackup && env.kind() == EnvKind.PRODUCTION && !call.caller().mayInOrg(env.orgId(), "sites:admin")) {
+        if (skipBackup && env.kind() == EnvKind.PRODUCTION && !call.caller().may("sites:admin", env.location())) {
             throw new ProblemException(Problem.of(
                     ErrorCode.INSUFFICIENT_SCOPE, "replacing production without a backup needs the scope sites:admin"));
         }

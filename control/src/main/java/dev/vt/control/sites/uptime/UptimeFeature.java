@@ -93,13 +93,12 @@ public final class UptimeFeature extends ResourceFeature<UptimeCheck, UptimeEven
     }
 
     private Reply uptime(Call call) {
-        return Reply.ok(RecordJson.write(
-                new UptimeList(uptimes.of(envs.productionOf(call.org().orgId())))));
+        return Reply.ok(RecordJson.write(new UptimeList(uptimes.of(envs.productionOf(call.org())))));
     }
 
     private Reply outages(Call call) {
-        return Reply.ok(RecordJson.write(new OutageList(
-                uptimes.outages(call.org().orgId(), call.parameter("site_name").orElse(null)))));
+        return Reply.ok(RecordJson.write(new OutageList(uptimes.outages(
+                envs.productionOf(call.org()), call.parameter("site_name").orElse(null)))));
     }
 
     private Reply change(Call call) {

@@ -94,12 +94,17 @@ public final class Uptimes extends ResourceQueries<UptimeCheck> implements EnvLi
     }
 
     /** Returns the latest outages of an org, or of one of its sites, newest first. */
-    List<Outage> outages(String orgId, @Nullable String site) {
-        return state.read(handle -> handle.select(
-                        "SELECT * FROM site_outages WHERE org_id = ? AND site = coalesce(?, site) ORDER BY started_at DESC, id LIMIT ?",
-                        orgId,
-                        site,
-                        MAX_LISTED_OUTAGES)
+    List<Outage> outages(List<SiteEnv> production, @Nullable String site) {
+        return state.read(handle -> handle.createQuery("""
+                        SELECT * FROM site_outages
+                        WHERE check_id IN (SELECT id FROM site_uptime_checks WHERE site_env_id = ANY(:envs)) AND site = coalesce(:site, site)
+                        ORDER BY started_at DESC, id LIMIT :limit""")
+                .bindArray(
+                        "envs",
+                        String.class,
+                        production.stream().map(SiteEnv::id).toList())
+                .bind("site", site)
+                .bind("limit", MAX_LISTED_OUTAGES)
                 .map((row, _) -> Outage.of(row))
                 .list());
     }

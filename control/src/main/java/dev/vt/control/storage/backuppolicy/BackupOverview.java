@@ -2,7 +2,8 @@ package dev.vt.control.storage.backuppolicy;
 
 import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.framework.http.Caller;
-import dev.vt.control.framework.http.TokenBinding;
+import dev.vt.control.framework.http.Location;
+import dev.vt.control.iam.auth.ResourceDirectory;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,13 +27,13 @@ public final class BackupOverview {
     }
 
     /** Returns the status of each subject that the caller may read, sorted by id. */
-    public List<BackupStatus> visibleTo(Caller caller) {
+    public List<BackupStatus> visibleTo(Caller caller, ResourceDirectory directory) {
         boolean hasStore = hasStore();
         Instant now = clock.instant();
         return adapters.stream()
                 .filter(adapter -> caller.scopes().contains(adapter.kind().scope("read")))
                 .flatMap(adapter -> adapter.all().stream())
-                .filter(subject -> mayRead(caller, subject))
+                .filter(subject -> mayRead(caller, subject, directory))
                 .map(subject -> BackupStatus.of(subject, hasStore, now))
                 .sorted(Comparator.comparing(BackupStatus::id))
                 .toList();
@@ -46,14 +47,14 @@ public final class BackupOverview {
         return !config.get().stores().isEmpty();
     }
 
-    private static boolean mayRead(Caller caller, BackupSubject subject) {
+    private static boolean mayRead(Caller caller, BackupSubject subject, ResourceDirectory directory) {
         String scope = subject.kind().scope("read");
         String orgId = subject.owner().orgId();
         if (orgId == null) {
             return caller.mayOperate(scope);
         }
-        TokenBinding binding = caller.binding();
-        return caller.mayInOrg(orgId, scope)
-                && (binding == null || binding.place(subject.owner()) == TokenBinding.Place.INSIDE);
+        return caller.may(scope, Location.of(subject.owner()))
+                || (!caller.grantsIn(orgId).isEmpty()
+                        && caller.may(scope, directory.locate(subject.owner(), subject.id())));
     }
 }

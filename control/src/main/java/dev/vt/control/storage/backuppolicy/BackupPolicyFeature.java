@@ -13,6 +13,7 @@ import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.iam.auth.ResourceDirectory;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.ArrayList;
@@ -23,10 +24,12 @@ import java.util.Set;
 public final class BackupPolicyFeature implements Feature {
     private final Mutations mutations;
     private final BackupOverview overview;
+    private final ResourceDirectory directory;
 
-    public BackupPolicyFeature(Mutations mutations, BackupOverview overview) {
+    public BackupPolicyFeature(Mutations mutations, BackupOverview overview, ResourceDirectory directory) {
         this.mutations = mutations;
         this.overview = overview;
+        this.directory = directory;
     }
 
     @Override
@@ -55,7 +58,7 @@ public final class BackupPolicyFeature implements Feature {
         String after = page.after();
         int direction = page.descending() ? -1 : 1;
         List<String> orgs = call.parameters("org_id");
-        List<BackupStatus> all = overview.visibleTo(call.caller());
+        List<BackupStatus> all = overview.visibleTo(call.caller(), directory);
         List<BackupStatus> remaining = (page.descending() ? all.reversed() : all)
                 .stream()
                         .filter(status -> orgs.isEmpty() || status.orgId() == null || orgs.contains(status.orgId()))

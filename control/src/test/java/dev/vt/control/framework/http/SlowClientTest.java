@@ -217,6 +217,9 @@ class SlowClientTest {
         }
 
         @Override
+        public void checkReferences(Call call) {}
+
+        @Override
         public void refused(AccessRequest accessRequest, @Nullable Caller caller, Problem problem) {
             throw new IllegalStateException("nothing is refused here", new ProblemException(problem));
         }

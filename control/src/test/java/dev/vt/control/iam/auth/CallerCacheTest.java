@@ -91,7 +91,8 @@ class CallerCacheTest {
                     Map.of(),
                     null,
                     clock.instant().plus(Duration.ofMinutes(15)),
-                    session);
+                    session,
+                    List.of());
         }
     }
 

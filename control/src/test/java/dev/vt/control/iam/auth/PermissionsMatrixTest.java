@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -87,6 +88,8 @@ class PermissionsMatrixTest {
             Map.entry("alert", "alrt"),
             Map.entry("alert_channel", "achn"),
             Map.entry("site_host", "shost"),
+            Map.entry("role", "role"),
+            Map.entry("grant", "grt"),
             Map.entry("site", "site"),
             Map.entry("site_env", "senv"),
             Map.entry("site_backup", "sbak"),
@@ -193,11 +196,26 @@ class PermissionsMatrixTest {
         assertThat(wrong).isEmpty();
     }
 
-    private static String outcome(TestReply reply) {
+    @Test
+    @Tag("matrix")
+    void everyKindOfGrantAtEveryEndpoint() throws IOException {
+        GrantMatrix matrix = new GrantMatrix(server, ids(Shop.on(server)));
+
+        assertGolden(GOLDEN.resolveSibling("grants.txt"), matrix.rows());
+        matrix.checkGrantsOnTheOrg();
+        matrix.checkGrantsElsewhere();
+        matrix.checkIdFields();
+    }
+
+    static String outcome(TestReply reply) {
         return reply.code().equals("unknown_field") ? ALLOWED : reply.code();
     }
 
-    private static TestReply probe(TestClient client, Endpoint endpoint, Map<String, String> ids) {
+    static TestReply probe(TestClient client, Endpoint endpoint, Map<String, String> ids) {
+        return client.ifMatch(1).send(endpoint.method().name(), path(endpoint, ids) + "?nobody_knows=this", null);
+    }
+
+    static String path(Endpoint endpoint, Map<String, String> ids) {
         StringBuilder path = new StringBuilder();
         for (String segment : endpoint.path().segments()) {
             path.append('/');
@@ -208,7 +226,7 @@ class PermissionsMatrixTest {
                 path.append(segment);
             }
         }
-        return client.ifMatch(1).send(endpoint.method().name(), path + "?nobody_knows=this", null);
+        return path.toString();
     }
 
     /** Creates a user who is not a member of the test's org. */
@@ -224,7 +242,7 @@ class PermissionsMatrixTest {
         return person;
     }
 
-    private static Set<String> scopes(String role) {
+    static Set<String> scopes(String role) {
         Set<String> out = new TreeSet<>(READ);
         if (!role.equals("readonly")) {
             out.addAll(DEVELOP);
@@ -238,7 +256,7 @@ class PermissionsMatrixTest {
         return out;
     }
 
-    private static String asMember(Endpoint endpoint, String role) {
+    static String asMember(Endpoint endpoint, String role) {
         return switch (endpoint.access()) {
             case Access.Anonymous() -> ALLOWED;
             case Access.AnyToken any -> ALLOWED;
@@ -395,7 +413,7 @@ class PermissionsMatrixTest {
         for (Map.Entry<String, String> each : ID_PREFIXES.entrySet()) {
             String id = each.getValue() + "_" + "1".repeat(26);
             append(
-                    owner,
+                    each.getKey().equals("database") ? new Owner(server.orgId(), project, null, null) : owner,
                     each.getKey(),
                     id,
                     each.getKey() + ".created",
@@ -405,12 +423,20 @@ class PermissionsMatrixTest {
         ORG_ID_PREFIXES.forEach((type, prefix) -> {
             String id = prefix + "_" + "1".repeat(26);
             String event = type + Map.of("job", ".queued", "alert", ".opened").getOrDefault(type, ".created");
-            append(Owner.org(server.orgId()), type, id, event, sample(type, event));
+            append(Owner.org(server.orgId()), type, id, event, inSite(sample(type, event)));
             out.put(type + "_id", id);
         });
         out.put("exec_id", exec);
         out.put("instance_id", instance);
         return out;
+    }
+
+    /** Makes a sample belong to the site and the site environment of {@link #ids}. */
+    private static ObjectNode inSite(ObjectNode sample) {
+        Map.of("site_id", "site", "site_env_id", "senv", "production_env_id", "senv", "job_id", "job")
+                .forEach((field, prefix) -> sample.findParents(field)
+                        .forEach(parent -> ((ObjectNode) parent).put(field, prefix + "_" + "1".repeat(26))));
+        return sample;
     }
 
     private static ObjectNode sample(String noun, String event) {

@@ -53,7 +53,7 @@ class SessionTest {
         TestClient bare = cookieOnly(person);
         String tokens = "/v1/auth/tokens";
         var body = Json.object().put("name", "t");
-        body.putArray("scopes").add("apps:read");
+        body.putArray("scopes").add("orgs:read");
 
         assertThat(bare.get("/v1/auth/whoami").status()).isEqualTo(200);
         assertThat(bare.get("/v1/auth/whoami").json().at("/session/csrf_token").asText())

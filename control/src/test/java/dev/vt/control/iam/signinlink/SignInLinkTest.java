@@ -133,11 +133,13 @@ class SignInLinkTest {
     @Test
     void revokingTheTokenOrDisablingTheUserInvalidatesTheLink() {
         People.Person person = People.user(server, "revoked@example.com");
-        TestReply token = createToken(person.console(), Duration.ofDays(1));
-        String ofRevoked = link(server.with(token.json().path("secret").asText()));
+        TestClient token = person.token(ALL_SCOPES, null);
+        String ofRevoked = link(token);
         String ofDisabled = link(person.token(ALL_SCOPES, null));
 
-        person.console().delete("/v1/auth/tokens/" + token.id());
+        person.console()
+                .delete("/v1/auth/tokens/"
+                        + token.get("/v1/auth/whoami").json().at("/token/id").asText());
         assertThat(redeem(ofRevoked).code()).isEqualTo("token_invalid");
         server.operator().post("/v1/users/" + person.userId() + "/disable", Json.object());
         assertThat(redeem(ofDisabled).code()).isEqualTo("token_invalid");

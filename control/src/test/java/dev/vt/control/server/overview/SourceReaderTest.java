@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Caller;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.overview.OverviewSource;
@@ -53,13 +54,14 @@ class SourceReaderTest {
                 Map.of(),
                 binding,
                 Instant.MAX,
-                null);
+                null,
+                List.of());
     }
 
     private static ProblemList read(List<OverviewSource> sources, Caller caller) {
         return new SourceReader(
                         sources,
-                        new Visibility(caller, null),
+                        new Visibility(caller, null, (owner, _) -> Location.of(owner)),
                         subject ->
                                 Optional.of(new Target(subject.kind(), null, subject.name(), null, null, null, null)))
                 .problems();

@@ -8,6 +8,7 @@ import dev.vt.api.cluster.v1.Problem;
 import dev.vt.api.cluster.v1.WatchRequest;
 import dev.vt.api.cluster.v1.WatchResponse;
 import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.ClusterRole;
 import dev.vt.control.framework.http.Dispatcher;
@@ -67,6 +68,9 @@ class SlowReaderTest {
         public @Nullable Caller admit(AccessRequest accessRequest, Map<String, String> answerHeaders) {
             return null;
         }
+
+        @Override
+        public void checkReferences(Call call) {}
 
         @Override
         public void refused(AccessRequest accessRequest, @Nullable Caller caller, dev.vt.kernel.Problem problem) {}
