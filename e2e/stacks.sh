@@ -110,8 +110,10 @@ api() { on "$client_host" curl -sS --fail-with-body -g --max-time 30 --cacert "$
 # Signs the client in again, and approves that as a user does in the console.
 sign_in() {
   local link csrf login console=(--cookie "$home/cookies" --cookie-jar "$home/cookies" -H "Origin: $api_urls")
-  link=$(operator dashboard --no-open --json | jq -er .link.url)
-  csrf=$(jq -n --arg code "${link#*#}" '{code: $code}' | api "${console[@]}" -d @- "$api_urls/v1/auth/links/redeem" | jq -er '.. | .csrf_token? | strings')
+  local password='correct horse battery'
+  link=$(operator users invite owner@example.com --json | jq -er '.. | .link? | strings')
+  jq -n --arg token "${link#*#}" --arg password "$password" '{$token, $password}' | api -d @- -o /dev/null "$api_urls/v1/auth/invitations/accept"
+  csrf=$(jq -n --arg password "$password" '{email: "owner@example.com", $password}' | api "${console[@]}" -d @- "$api_urls/v1/auth/login" | jq -er .csrf_token)
   operator auth login --no-browser >"$home/login" 2>&1 </dev/null &
   login=$!
   expect_within 30 grep -qE '[A-Z]{4}-[A-Z]{4}' "$home/login"

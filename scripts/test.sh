@@ -172,6 +172,12 @@ stage_stacks_apply() {
   e2e/stacks.sh up launch export empty_cluster apply drift settings prune
 }
 
+stage_sso() {
+  need_packages browser
+  build_all
+  e2e/sso.sh
+}
+
 prepare_postgres() {
   need_packages images browser
   command -v micromamba >/dev/null || die "this stage needs micromamba, which installs PostgreSQL 17 and 18"

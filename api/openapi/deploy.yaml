@@ -103,6 +103,7 @@ components:
         plan_hash: { type: string, pattern: "^sha256:[0-9a-f]{64}$" }
         event_id: { type: integer, minimum: 0, description: The newest event that the plan is based on. }
         destructive: { type: boolean }
+        approval_required: { type: boolean, description: Whether a second person must approve a deploy of this plan. }
         process_types: { type: array, items: { type: string } }
         changes: { type: array, items: { $ref: "#/components/schemas/Change" } }
         warnings: { type: array, items: { type: string }, description: "Risks of the deploy, such as data that no volume holds." }

@@ -6,3 +6,5 @@ export { default as Users } from './access/Users';
 export { default as ClusterAudit } from './audit/ClusterAudit';
 export { default as OrgAudit } from './audit/OrgAudit';
 export { default as Profile } from './profile/Profile';
+export { default as Policy } from './security/Policy';
+export { default as Providers } from './security/Providers';

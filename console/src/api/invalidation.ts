@@ -14,6 +14,7 @@ const DEPENDENCIES: Record<string, string[] | undefined> = {
   members: ['org_member', 'user'],
   users: ['user'],
   certificates: ['route', 'hostname'],
+  preview: ['org_policy'],
   metrics: [],
   validate: [],
   capabilities: ['node', 'config'],

@@ -7,7 +7,7 @@ const TIMEOUT_MS = 120_000;
 const TAKES_CREDENTIALS = /^\/v1\/auth\/(login|step-up|password|links\/redeem)$/;
 
 /** Operations that need no session. */
-const ANONYMOUS = /^\/v1\/(bootstrap|auth\/(login|invitations\/accept|links\/redeem))$/;
+const ANONYMOUS = /^\/v1\/(bootstrap|auth\/(login|invitations\/accept|links\/redeem|sso\/(start|login)))$/;
 
 /** Callbacks into the user interface, set by the shell. */
 export const sessionHooks = {

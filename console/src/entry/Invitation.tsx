@@ -4,6 +4,7 @@ import { Form, toast } from '../ui';
 import { EntryPage } from './EntryPage';
 import { linkCode } from './fragment';
 import { checkRepeated, NEW_PASSWORD_FIELDS, signInWithNewPassword } from './newPassword';
+import { SsoButtons } from './SsoButtons';
 
 export function Invitation() {
   const [, navigate] = useLocation();
@@ -32,6 +33,7 @@ export function Invitation() {
           navigate('/', { replace: true });
         }}
       />
-    </EntryPage>
+    {linkCode && <SsoButtons verb="Or sign in with" invitation={linkCode} next="/" />}
+</EntryPage>
   );
 }

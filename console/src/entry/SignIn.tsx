@@ -2,6 +2,7 @@ import { send, sessionChanged } from '../api';
 import { Form } from '../ui';
 import { EntryPage } from './EntryPage';
 import { useSecondFactor } from './secondFactor';
+import { SsoButtons } from './SsoButtons';
 
 export function SignIn({ sessionEnded }: { sessionEnded: boolean }) {
   const secondFactor = useSecondFactor();
@@ -15,7 +16,8 @@ export function SignIn({ sessionEnded }: { sessionEnded: boolean }) {
         </>
       }
     >
-      <Form
+      <SsoButtons verb="Sign in with" next={location.pathname + location.search} />
+<Form
         fields={{
           email: { label: 'Email', type: 'email', autocomplete: 'username', required: true },
           password: { label: 'Password', type: 'password', autocomplete: 'current-password', required: true },

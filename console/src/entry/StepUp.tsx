@@ -1,6 +1,8 @@
-import { send } from '../api';
-import { Dialog, Form, showDialog } from '../ui';
+import { queryClient, send, useGet, type Caller } from '../api';
+import { callerQuery } from '../api/session';
+import { Command, Dialog, Form, Loaded, showDialog } from '../ui';
 import { useSecondFactor } from './secondFactor';
+import { SsoStepUp } from './SsoStepUp';
 
 let pending: Promise<boolean> | undefined;
 
@@ -20,10 +22,21 @@ export function promptStepUp(): Promise<boolean> {
 }
 
 function StepUp({ onFinish }: { onFinish: (confirmed: boolean) => void }) {
-  const secondFactor = useSecondFactor();
-  return (
-    <Dialog title="Confirm your identity" onClose={() => onFinish(false)}>
-      <p class="muted">This action requires that you entered your password in the last ten minutes.</p>
+  const email = queryClient.getQueryData<Caller>(callerQuery.queryKey)?.email;
+return (<Dialog title="Confirm your identity" onClose={() => onFinish(false)}>
+<p class="muted">This action requires that you authenticated in the last ten minutes.</p>
+<Loaded query={useGet('/v1/auth/methods', {})}>{({ password, provider }) => (<>
+{provider && <SsoStepUp provider={provider} onFinish={onFinish} />}
+{password && <PasswordStepUp onFinish={onFinish} />}
+{!provider && !password && (<><p>Your account has no password. To set one, open the link that this command prints for an operator.</p>
+<Command words={['vt', 'users', 'invite', email]} /></>)}
+</>)}</Loaded>
+</Dialog>);
+}
+
+function PasswordStepUp({ onFinish }: { onFinish: (confirmed: boolean) => void }) {
+const secondFactor = useSecondFactor();
+return (
       <Form
         fields={{
           password: { label: 'Password', type: 'password', autocomplete: 'current-password', required: true },
@@ -36,8 +49,6 @@ function StepUp({ onFinish }: { onFinish: (confirmed: boolean) => void }) {
             () => onFinish(true),
             secondFactor.onError,
           )
-        }
-      />
-    </Dialog>
+        } />
   );
 }

@@ -8,6 +8,7 @@ import { FirstRun } from '../entry/FirstRun';
 import { Invitation } from '../entry/Invitation';
 import { SignIn } from '../entry/SignIn';
 import { SignInLink } from '../entry/SignInLink';
+import { SsoReturn } from '../entry/SsoReturn';
 import { promptStepUp } from '../entry/StepUp';
 import { Loaded, Loading } from '../ui';
 import { Overlays } from '../ui/Dialog';
@@ -27,6 +28,7 @@ export function App() {
       <Switch>
         <Route path="/invite" component={Invitation} />
         <Route path="/signin" component={SignInLink} />
+<Route path="/sso/:provider" component={SsoReturn} /> 
         <Route>
           <Loaded query={session}>
             {(caller) =>

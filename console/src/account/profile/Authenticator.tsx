@@ -1,7 +1,9 @@
+import { generate } from 'lean-qr/nano';
 import { useState } from 'preact/hooks';
 import { send, type Result } from '../../api';
 import { AUTHENTICATOR_FIELD } from '../../entry/secondFactor';
 import { Action, ActionDialog, Button, Copyable, Dialog, ErrorNotice, Section, showDialog, Status } from '../../ui';
+import './qr.css';
 
 export function Authenticator({ enabled }: { enabled: boolean }) {
   return (
@@ -51,10 +53,11 @@ function Enrol() {
           description={
             <div class="stack tight">
               <p>
-                Enter this key in your authenticator app, or <a href={secret.uri}>open it in an app on this device</a>.
+                Scan this code with your authenticator app, enter the key, or <a href={secret.uri}>open it in an app on this device</a>.
                 Confirming signs you out of your other browsers.
               </p>
-              <Copyable text={secret.secret} label="Copy key" />
+              <canvas class="qr" role="img" aria-label="QR code of the key" ref={(canvas) => { if (canvas) generate(secret.uri).toCanvas(canvas); }} />
+<Copyable text={secret.secret} label="Copy key" />
             </div>
           }
           fields={{ code: { ...AUTHENTICATOR_FIELD, codes: ['invalid_credentials'] } }}

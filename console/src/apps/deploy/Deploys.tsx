@@ -23,6 +23,7 @@ import { Processes } from '../env/Processes';
 import { reasonOf } from '../health';
 import { ReleaseLink, State } from '../parts';
 import { TaskOutput } from '../tasks/Task';
+import { Approvals } from './Approvals';
 
 type Deploy = Schema<'Deploy'>;
 
@@ -45,6 +46,10 @@ export function NotDeployed({ context }: EnvProps) {
 }
 
 export function Deploys({ context }: EnvProps) {
+return (<><Approvals context={context} /><History context={context} /></>);
+}
+
+function History({ context }: EnvProps) {
   return (
     <Table
       label="Deploys"

@@ -37,7 +37,7 @@ abstract class GoldenCases {
                 new OutcomeGoldens(),
                 new InstanceGoldens(),
                 new TopGoldens(),
-                new TaskGoldens(),
+                new TaskGoldens(), new SsoGoldens(),
                 new OverviewGoldens(),
                 new AlertGoldens(),
                 new BillingGoldens(),

@@ -13,7 +13,7 @@ public final class Names {
         if (type.equals("ipam")) {
             return type;
         }
-        return type.endsWith("cy")
+        return type.endsWith("cy") || type.endsWith("ty")
                 ? type.substring(0, type.length() - 1) + "ies"
                 : type + (type.endsWith("s") ? "es" : "s");
     }
@@ -27,6 +27,9 @@ public final class Names {
             case "exec-session" -> "instances sessions";
             case "database" -> "postgres";
             case "job" -> "sites jobs";
+case "sso-provider", "sso-identity" -> "users " + plural(type);
+case "group-mapping" -> "orgs group-mappings";
+case "deploy-approval" -> "deploys approvals";
             case "policy" -> "placement policies";
             case "endpoint" -> "routes endpoints";
             case "network-policy" -> "envs network-policies";

@@ -24,7 +24,7 @@ public final class DeployCli implements ResourceProvider {
 
     @Override
     public List<ResourceType> resourceTypes() {
-        return List.of(DEPLOY);
+        return List.of(DEPLOY, Approval.TYPE);
     }
 
     @Override
@@ -60,5 +60,6 @@ public final class DeployCli implements ResourceProvider {
         deploys.add("list", () -> new ListCommand.ByStatus(DEPLOY))
                 .example("List failed deploys", "vt deploys list --env prod --status failed");
         deploys.add("describe", () -> new DescribeCommand(DEPLOY));
+deploys.addParent("approvals", "Review the deploys that need a second person", ApprovalCommands::addTo);
     }
 }

@@ -57,7 +57,10 @@ class DeployCommand extends VtCommand {
     @Mixin
     WaitOptions wait;
 
-    DeployCommand() {}
+    /** The body of the last attempt to start the deploy, with the hash of the plan that the user confirmed. */
+private Map<String, Object> lastRequest = Map.of();
+
+DeployCommand() {}
 
     /** {@code vt releases promote}: deploys an existing release. */
     @Command(name = "promote", description = "Deploy an existing release to an environment")
@@ -99,8 +102,12 @@ class DeployCommand extends VtCommand {
             show(session, source, plan, showValues, session.err());
         }
         confirm(session, env, plan);
-        Doc response = deploy(session, env, body, plan);
-        return finish(session, env, release, response);
+        try {
+ return finish(session, env, release, deploy(session, env, body, plan));
+} catch (CliException e) {
+ if (!e.error().code().equals("approval_required")) { throw e; }
+ return Approval.request(session, wait, lastRequest);
+}
     }
 
     static Map<String, Object> body(Map<String, Object> source, List<String> processes) {
@@ -202,7 +209,7 @@ class DeployCommand extends VtCommand {
     private Doc start(Session session, Map<String, Object> planBody, String hash, String part) {
         Map<String, Object> body = new LinkedHashMap<>(planBody);
         body.put("plan_hash", hash);
-        body.put("allow_destructive", allowDestructive);
+        body.put("allow_destructive", allowDestructive); lastRequest = body;
         return session.api()
                 .mutate(
                         "POST",

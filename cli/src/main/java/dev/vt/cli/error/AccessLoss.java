@@ -33,6 +33,7 @@ public record AccessLoss(ErrorCode code) {
             case TOKEN_EXPIRED -> "your token or session expired";
             case UNAUTHORIZED -> "your token or session is no longer valid";
             case USER_DISABLED -> "your user was disabled";
+            case POLICY_VIOLATION -> "the org's policy no longer admits your sign-in";
             case NOT_FOUND -> "you no longer have access to the org or environment";
             case PROTECTED_ENV -> "the environment is protected and you are not an admin";
             default -> "your role or token no longer permits it";

@@ -52,7 +52,9 @@ final class Records {
         }
         Class<?> type = (Class<?>) declared.getType();
         Number number = doc.value() instanceof Number given ? given : BigDecimal.ZERO;
-        if (type == String.class) {
+        if (type == Doc.class) {
+            return doc;
+        } else if (type == String.class) {
             return doc.text().orElse("");
         } else if (type == long.class || type == Long.class) {
             return number.longValue();

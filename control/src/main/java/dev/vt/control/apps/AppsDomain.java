@@ -32,6 +32,7 @@ import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.IamDomain;
+import dev.vt.control.iam.orgpolicy.OrgPolicies;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /** Wires the apps domain. */
 public final class AppsDomain {
     public final Apps apps;
-    public final Envs envs;
+    public final Envs envs; public final OrgPolicies policies;
     public final Releases releases;
     public final DesiredReleases desired;
     public final Scales scales;
@@ -81,7 +82,7 @@ public final class AppsDomain {
         this.context = cluster.context;
         StateReader state = context.state();
         this.apps = new Apps(state);
-        this.envs = new Envs(state);
+        this.envs = new Envs(state); this.policies = iam.policies;
         this.releases = new Releases(state);
         this.desired = new DesiredReleases(state, releases);
         this.scales = new Scales(state);
@@ -132,7 +133,7 @@ public final class AppsDomain {
                 new AppFeature(context, projects, (call, app) -> envs.requireAdminOfApp(call, app, "renaming its app")),
                 new EnvFeature(
                         context,
-                        apps,
+                        apps, policies,
                         () -> cluster.committedConfig().retention().workloadLogs()),
                 new RegistryLoginFeature(mutations, context.system(), state, logins, registries::verifyLogin),
                 new ReleaseFeature(mutations, state, releases, apps, images),

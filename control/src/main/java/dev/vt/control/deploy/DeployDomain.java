@@ -5,16 +5,19 @@ import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.compute.instance.DeployLookup;
 import dev.vt.control.compute.policy.SchedulerSettings;
+import dev.vt.control.deploy.approval.ApprovalFeature;
 import dev.vt.control.deploy.imageretention.ImageRetention;
 import dev.vt.control.deploy.launch.LaunchFeature;
 import dev.vt.control.deploy.progress.OpenDeploys;
 import dev.vt.control.deploy.rollout.DeployFeasibility;
 import dev.vt.control.deploy.rollout.DeployFeature;
 import dev.vt.control.deploy.rollout.DeployGauges;
+import dev.vt.control.deploy.rollout.DeployPolicy;
 import dev.vt.control.deploy.rollout.DeployTelemetry;
 import dev.vt.control.deploy.rollout.Deploys;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.iam.user.Users;
 import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.storage.StorageDomain;
 import java.util.List;
@@ -34,11 +37,16 @@ public final class DeployDomain {
                         apps.envs,
                         apps.images,
                         () -> cluster.committedConfig().edge()),
-                new ImageRetention(cluster, apps.registryContent),
+                new ApprovalFeature(cluster.context, apps.envs, new Users(cluster.context.state()), deploys.reviewed()),
+new ImageRetention(cluster, apps.registryContent),
                 deploys);
     }
 
-    public static DeployFeature deploys(
+    public static DeployPolicy policy(AppsDomain apps) {
+ return new DeployPolicy(apps.policies, apps.registries::isBuiltIn, apps.apps, apps.envs, apps.desired);
+}
+
+public static DeployFeature deploys(
             ClusterDomain cluster,
             AppsDomain apps,
             ComputeDomain compute,
@@ -63,8 +71,7 @@ public final class DeployDomain {
                 compute.placement.statuses(),
                 compute.tasks,
                 apps.images,
-                apps.registryContent,
-                context.system(),
+                apps.registryContent, policy(apps), context.system(),
                 new DeployTelemetry(
                         cluster.store,
                         cluster.term,

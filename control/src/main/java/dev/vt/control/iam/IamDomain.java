@@ -29,10 +29,16 @@ import dev.vt.control.iam.bootstrap.RecoveryAudit;
 import dev.vt.control.iam.devicelogin.DeviceFeature;
 import dev.vt.control.iam.grant.GrantFeature;
 import dev.vt.control.iam.grant.Grants;
+import dev.vt.control.iam.groupmapping.GroupMappingFeature;
+import dev.vt.control.iam.groupmapping.GroupMappings;
 import dev.vt.control.iam.member.MemberFeature;
 import dev.vt.control.iam.member.Members;
 import dev.vt.control.iam.org.OrgFeature;
 import dev.vt.control.iam.org.Orgs;
+import dev.vt.control.iam.orgpolicy.OrgPolicies;
+import dev.vt.control.iam.orgpolicy.OrgPolicyFeature;
+import dev.vt.control.iam.orgpolicy.UserViolations;
+import dev.vt.control.iam.orgpolicy.Violation;
 import dev.vt.control.iam.principal.PrincipalFeature;
 import dev.vt.control.iam.quota.QuotaFeature;
 import dev.vt.control.iam.review.AccessReports;
@@ -46,6 +52,14 @@ import dev.vt.control.iam.session.Sessions;
 import dev.vt.control.iam.session.SignIns;
 import dev.vt.control.iam.signinlink.SignInLinkFeature;
 import dev.vt.control.iam.signinlink.SignInLinks;
+import dev.vt.control.iam.sso.IdentityRecheck;
+import dev.vt.control.iam.sso.SignInMethods;
+import dev.vt.control.iam.sso.SsoIdentities;
+import dev.vt.control.iam.sso.SsoIdentityFeature;
+import dev.vt.control.iam.sso.SsoSignInFeature;
+import dev.vt.control.iam.sso.SsoSignIns;
+import dev.vt.control.iam.ssoprovider.SsoProviderFeature;
+import dev.vt.control.iam.ssoprovider.SsoProviders;
 import dev.vt.control.iam.token.TokenFeature;
 import dev.vt.control.iam.token.Tokens;
 import dev.vt.control.iam.user.Invitations;
@@ -83,14 +97,15 @@ public final class IamDomain {
     public final BootstrapCode bootstrapCode;
     public final DenyAudits denials;
     public final ReadAudits readAudits;
-    public final TokenAuthenticator authenticator;
+    public final TokenAuthenticator authenticator; public final OrgPolicies policies;
 
     private final ServerContext context;
     private final Options options;
     private final Members members;
     private final AuthWrites authWrites;
     private final Sessions sessions;
-    private final RateLimiter limiter;
+    private final RateLimiter limiter; private final Tokens tokens; private final Passwords passwords; private final Authenticators authenticators;
+private final SsoProviders providers; private final GroupMappings mappings; private final SsoIdentities identities; private final SignInMethods methods;
 
     public IamDomain(ServerContext context, ResourceDirectory directory, Options options) {
         this.context = context;
@@ -104,14 +119,27 @@ public final class IamDomain {
         this.bootstrapCode = new BootstrapCode(options.dataDir(), context.clock(), context.random());
         this.denials = new DenyAudits(context.system(), context.clock());
         this.readAudits = new ReadAudits(context.system());
-        this.authenticator = new TokenAuthenticator(context.state(), context.clock(), Grants::heldBy);
+        this.tokens = new Tokens(context.state(), context.random(), options.retention());
+this.passwords = new Passwords(context.state(), options.passwordCost(), context.random());
+this.authenticators = new Authenticators(context.state(), options.keys(), context.random());
+this.providers = new SsoProviders(context, options.keys());
+this.mappings = new GroupMappings(context.state(), grants);
+this.identities = new SsoIdentities(context, options.keys(), mappings);
+this.methods = new SignInMethods(identities, passwords, authenticators);
+this.policies = new OrgPolicies(context, identities, methods);
+this.authenticator = new TokenAuthenticator(context.state(), context.clock(), Grants::heldBy, policies);
         this.authWrites = new AuthWrites(context.system(), context.leadership());
         this.sessions =
                 new Sessions(context.state(), authWrites, context.clock(), context.random(), options.retention());
         this.limiter = new RateLimiter(context.clock());
     }
 
-    /** Creates the gate that authenticates and authorizes every API call. */
+    /** @param deploys finds what violates the rules about deploys */
+public Feature policyFeature(Violation.Source deploys) {
+ return new OrgPolicyFeature(context.mutations(), policies, tokens, List.of(new UserViolations(policies, members, grants, users, tokens, context.clock()), deploys));
+}
+
+/** Creates the gate that authenticates and authorizes every API call. */
     public Gate gate(CredentialChanges changes) {
         return new Gatekeeper(
                 new CallerCache(authenticator, changes, context.clock()),
@@ -130,12 +158,11 @@ public final class IamDomain {
         Mutations mutations = context.mutations();
         Clock clock = context.clock();
         SecureRandom random = context.random();
-        Tokens tokens = new Tokens(state, random, options.retention());
         RoleChanges roles = (draft, userId) -> tokens.endSessions(draft, userId, "", "role changed");
         Invitations invitations = new Invitations(state, clock, random, options.retention());
-        Passwords passwords = new Passwords(state, options.passwordCost(), random);
-        Authenticators authenticators = new Authenticators(state, options.keys(), random);
-        SignIns signIns = new SignIns(users, passwords, authenticators, sessions, tokens, authWrites, denials, clock);
+        SignIns signIns = new SignIns(users, passwords, authenticators, sessions, tokens, authWrites, denials, userId -> identities.ofUser(userId).isPresent(), clock);
+SsoSignIns ssoSignIns = new SsoSignIns(identities, mappings, users, invitations, authenticators, sessions, tokens, authWrites, context.ids());
+IdentityRecheck recheck = new IdentityRecheck(context, providers, identities, mappings, tokens);
         Recovery recovery = new Recovery(
                 mutations,
                 users,
@@ -179,7 +206,7 @@ public final class IamDomain {
                         options.keys(),
                         tokens,
                         users,
-                        signIns,
+                        signIns, providers::names,
                         authWrites,
                         authenticator,
                         limiter,
@@ -190,7 +217,11 @@ public final class IamDomain {
                         options.retention())),
                 new SessionFeature(
                         signIns, sessions, passwords, authenticators, invitations, users, tokens, authWrites, denials),
-                new SignInLinkFeature(
+                new SsoProviderFeature(context, providers, id -> !identities.ofProvider(id).isEmpty()),
+new GroupMappingFeature(context, providers, grants),
+new SsoIdentityFeature(context, identities, recheck, users, tokens),
+new SsoSignInFeature(providers, ssoSignIns, methods, denials, random),
+new SignInLinkFeature(
                         new SignInLinks(state, clock, random), signIns, authenticator, authWrites, denials),
                 new QuotaFeature(mutations, state, orgs),
                 new AuditFeature(context, options.keys(), events, readAudits, denials));

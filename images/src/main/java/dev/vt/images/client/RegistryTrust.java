@@ -49,7 +49,7 @@ public record RegistryTrust(String pem, boolean systemRoots) {
         }
     }
 
-    SSLContext context() {
+    public SSLContext context() {
         try {
             if (equals(SYSTEM)) {
                 return SSLContext.getDefault();

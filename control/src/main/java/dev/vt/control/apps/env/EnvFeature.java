@@ -18,8 +18,12 @@ import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.iam.audit.Audit;
+import dev.vt.control.iam.orgpolicy.OrgPolicies;
 import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -51,13 +55,13 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
     private static final Access READ = Access.org("envs:read");
     private static final Access WRITE = Access.org("envs:write");
 
-    private final Apps apps;
+    private final Apps apps; private final OrgPolicies policies;
     private final Supplier<Duration> logRetention;
 
     /** @param logRetention the log retention of a new environment */
-    public EnvFeature(ServerContext context, Apps apps, Supplier<Duration> logRetention) {
+    public EnvFeature(ServerContext context, Apps apps, OrgPolicies policies, Supplier<Duration> logRetention) {
         super(context, Env.TYPE, EnvEvent.CODEC, new EnvProjection());
-        this.apps = apps;
+        this.apps = apps; this.policies = policies;
         this.logRetention = logRetention;
     }
 
@@ -114,9 +118,13 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
         }
     }
 
-    private static void authorizeUpdate(Call call, Env env, Settings wanted) {
+    private void authorizeUpdate(Call call, Env env, Settings wanted) {
         if (!wanted.guarded()) {
             Protection.requireAdmin(call, env, "removing the protection");
+String orgId = call.org().orgId();
+if (env.guarded() && policies.of(orgId).requireDeployApproval() && !call.caller().owns(orgId)) {
+ throw new ProblemException(Problem.of(ErrorCode.POLICY_VIOLATION, "deploys to " + env.name() + " need approval, so only an owner of the org can remove its protection"));
+}
         }
         if (!wanted.logRedaction() && env.logRedaction()) {
             Protection.requireAdmin(call, env, "switching log redaction off");

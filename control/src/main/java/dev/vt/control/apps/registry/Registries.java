@@ -64,6 +64,8 @@ public final class Registries {
         return hosts;
     }
 
+public boolean isBuiltIn(RegistryHost host) { return builtIn().contains(host); }
+
     boolean builtInIsPlain() {
         return wiring.plainHttp();
     }

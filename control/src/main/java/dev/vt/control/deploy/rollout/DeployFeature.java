@@ -24,12 +24,11 @@ import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
-import java.util.Set;
 
 /** Registers the endpoints, events, view and reconcilers of deploys. */
 public final class DeployFeature implements Feature {
     private final DeployHandlers handlers;
-    private final DeployWriter writer;
+    private final DeployWriter writer; private final ReviewedDeploys reviewed;
     private final AutoRollback autoRollback;
     private final ReleaseGate releaseGate;
     private final DeployTelemetry telemetry;
@@ -50,12 +49,12 @@ public final class DeployFeature implements Feature {
             GroupStatuses processes,
             Tasks tasks,
             ImageLookup images,
-            RegistryContent registry,
+            RegistryContent registry, DeployPolicy policy,
             SystemMutations system,
             DeployTelemetry telemetry) {
         this.telemetry = telemetry;
         this.writer =
-                new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility, tasks, registry);
+                new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility, tasks, registry, policy); this.reviewed = new ReviewedDeploys(writer, policy, releases);
         Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
         this.autoRollback = new AutoRollback(deploys, envs, releases, rollbacks, system);
@@ -65,8 +64,9 @@ public final class DeployFeature implements Feature {
 
     /** Adds a deploy of a whole release to the draft, on the server's own behalf. */
     public void start(Draft draft, Env env, Release release) {
-        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(), null, false, true));
-    }
+        writer.start(draft, env, release, DeployWriter.Request.byServer("deploy", false)); }
+
+public ReviewedDeploys reviewed() { return reviewed; }
 
     /** Adds a deploy of one process, which leaves the others as they are. */
     public void startProcess(Draft draft, Env env, Release release, String process) {

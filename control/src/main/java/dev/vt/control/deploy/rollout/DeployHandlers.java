@@ -150,12 +150,12 @@ final class DeployHandlers {
         return Reply.ok(json(env, known.map(Release::id).orElse(null), plan, head));
     }
 
-    private static ObjectNode json(Env env, @Nullable String releaseId, DeployPlan plan, long head) {
+    private ObjectNode json(Env env, @Nullable String releaseId, DeployPlan plan, long head) {
         ObjectNode out = Json.object()
                 .put("env_id", env.id())
                 .put("release_id", releaseId)
                 .put("plan_hash", plan.hash())
-                .put("event_id", head)
+                .put("event_id", head).put("approval_required", writer.needsApproval(env))
                 .put("destructive", plan.destructive());
         ArrayNode processes = out.putArray("process_types");
         plan.sets().forEach(processes::add);
@@ -188,7 +188,7 @@ final class DeployHandlers {
                                     body.planHash(),
                                     Boolean.TRUE.equals(body.allowDestructive()),
                                     call.caller().administers(Location.of(env.owner())),
-                                    isAdmin(call)));
+                                    isAdmin(call), DeployWriter.Origin.USER));
                 },
                 reader(call));
     }
@@ -214,7 +214,7 @@ final class DeployHandlers {
                                 body.planHash(),
                                 Boolean.TRUE.equals(body.allowDestructive()),
                                 call.caller().administers(location),
-                                isAdmin(call))),
+                                isAdmin(call), DeployWriter.Origin.USER)),
                 reader(call));
     }
 

@@ -51,11 +51,12 @@ final class DeployWriter {
             @Nullable String planHash,
             boolean allowDestructive,
             boolean admin,
-            boolean orgAdmin) {
-        Request(String kind, Set<String> only, @Nullable String planHash, boolean allowDestructive, boolean orgAdmin) {
-            this(kind, only, planHash, allowDestructive, orgAdmin, orgAdmin);
-        }
-    }
+            boolean orgAdmin, Origin origin) {
+static Request byServer(String kind, boolean allowDestructive) { return new Request(kind, Set.of(), null, allowDestructive, true, true, Origin.SERVER); }
+}
+
+/** Decides which rules of the org's policy apply: all, all but the approval, or none. */
+enum Origin { USER, APPROVAL, SERVER }
 
     private final Deploys deploys;
     private final DesiredReleases desired;
@@ -65,7 +66,7 @@ final class DeployWriter {
     private final Volumes volumes;
     private final DeployFeasibility feasibility;
     private final Tasks tasks;
-    private final RegistryContent registry;
+    private final RegistryContent registry; private final DeployPolicy policy;
 
     DeployWriter(
             Deploys deploys,
@@ -76,7 +77,7 @@ final class DeployWriter {
             Volumes volumes,
             DeployFeasibility feasibility,
             Tasks tasks,
-            RegistryContent registry) {
+            RegistryContent registry, DeployPolicy policy) { this.policy = policy;
         this.registry = registry;
         this.deploys = deploys;
         this.desired = desired;
@@ -140,7 +141,9 @@ final class DeployWriter {
         return plan;
     }
 
-    private static void checkProcesses(EffectiveManifest effective, Set<String> only) {
+    boolean needsApproval(Env env) { return policy.needsApproval(env); }
+
+private static void checkProcesses(EffectiveManifest effective, Set<String> only) {
         Set<String> unknown = new TreeSet<>(only);
         unknown.removeAll(effective.processes().keySet());
         if (!unknown.isEmpty()) {
@@ -168,15 +171,20 @@ final class DeployWriter {
         }
     }
 
-    /** Adds a deploy or rollback to the draft. */
-    void start(Draft draft, Env env, Release release, Request request) {
+    /** Adds a deploy or rollback to the draft, and returns its id. Empty if it is refused or changes nothing. */
+Optional<String> start(Draft draft, Env env, Release release, Request request) {
+// No policy may delay the return to a release that has run here.
+boolean exempt = request.origin() == Origin.SERVER || (request.kind().equals("rollback") && deploys.hasSucceeded(env.id(), release.id()));
+if (!exempt) { policy.requireAllowed(env, release.images()); }
+boolean needsApproval = !exempt && request.origin() == Origin.USER && policy.needsApproval(env);
         DeployPlan plan = plan(env, release, request.only(), request.kind().equals("rollback"));
         Optional<Deploy> newest = deploys.newest(env.id());
         DeployDecider.Facts facts = new DeployDecider.Facts(
                 env.name(),
                 gate(env),
                 env.guarded(),
-                request.admin(),
+                // The approver is an admin, so what needs one is no reason to refuse the request.
+request.admin() || needsApproval,
                 newest.map(deploy -> deploy.status() == DeployStatus.FAILED || deploy.gated())
                         .orElse(false));
         String id = draft.newId("dep");
@@ -188,8 +196,7 @@ final class DeployWriter {
         if (gate != null
                 && waiting.filter(same -> same.planHash().equals(plan.hash())).isPresent()) {
             // A repeated request joins the deploy that already runs this command.
-            draft.id("deploy", waiting.get().id()).resource(waiting.get().id());
-            return;
+            draft.id("deploy", waiting.get().id()).resource(waiting.get().id()); return waiting.map(Deploy::id);
         }
         boolean started = draft.decided(
                 DeployDecider.decide(
@@ -206,9 +213,8 @@ final class DeployWriter {
                         .encode(Deploy.key(id), env.owner(), event)
                         .correlatedWith(id));
         if (!started) {
-            newest.ifPresent(deploy -> draft.id("deploy", deploy.id()).resource(deploy.id()));
-            return;
-        }
+            newest.ifPresent(deploy -> draft.id("deploy", deploy.id()).resource(deploy.id())); return Optional.empty(); }
+if (needsApproval) { draft.refuse(DeployPolicy.approvalRequired(env, release)); return Optional.empty(); }
         draft.expect(Deploy.key(id), 0)
                 .require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is deleted")
                 .id("deploy", id)
@@ -230,7 +236,7 @@ final class DeployWriter {
         plan.changes().stream()
                 .filter(change -> !change.op().equals("same"))
                 .map(change -> change.kind().equals("release") ? named(change, release) : change)
-                .forEach(draft::change);
+                .forEach(draft::change); return Optional.of(id);
     }
 
     /** Applies a deploy whose release command has succeeded. It is planned again, because the environment may have changed. */

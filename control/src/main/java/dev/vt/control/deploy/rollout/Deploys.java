@@ -67,7 +67,11 @@ public final class Deploys {
                 .list());
     }
 
-    Optional<Deploy> newest(String envId) {
+    boolean hasSucceeded(String envId, String releaseId) {
+ return state.read(handle -> handle.select("SELECT EXISTS (SELECT 1 FROM deploys WHERE env_id = ? AND release_id = ? AND status = 'succeeded')", envId, releaseId).mapTo(Boolean.class).one());
+}
+
+Optional<Deploy> newest(String envId) {
         return state.read(
                 handle -> handle.createQuery("SELECT * FROM deploys WHERE env_id = :env ORDER BY id DESC LIMIT 1")
                         .bind("env", envId)

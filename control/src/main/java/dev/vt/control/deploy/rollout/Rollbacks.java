@@ -11,7 +11,6 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Rolls back to an earlier release, on a user's request or for {@code auto_rollback}. Thread-safe. */
@@ -34,7 +33,7 @@ final class Rollbacks {
      * @throws ProblemException {@code invalid_state} if there is none
      */
     void automatic(Draft draft, Deploy failed) {
-        start(draft, failed, null, new DeployWriter.Request("rollback", Set.of(), null, true, true));
+        start(draft, failed, null, DeployWriter.Request.byServer("rollback", true));
     }
 
     void start(Draft draft, Deploy from, @Nullable String releaseId, DeployWriter.Request request) {

@@ -3,7 +3,9 @@ package dev.vt.control.framework.http;
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.eventlog.Actor;
+import dev.vt.kernel.Problem;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAt when the token expires
  * @param session the console session, or null for a bearer token
  * @param grants the grants in all orgs; those on a whole org are also part of {@code orgScopes}
+ * @param barred the refusals of the orgs whose policy the credential violates; it has no scopes or grants there
  */
 public record Caller(
         Actor actor,
@@ -32,7 +35,7 @@ public record Caller(
         @Nullable TokenBinding binding,
         Instant expiresAt,
         @Nullable SignIn session,
-        List<HeldGrant> grants) {
+        List<HeldGrant> grants, Map<String, Problem> barred) {
     /**
      * A console session.
      *
@@ -40,10 +43,9 @@ public record Caller(
      * @param authenticatedAt when the password was last entered; sensitive operations require this to be recent
      * @param idleUntil when the session expires unless it is used
      * @param csrfToken the token that requests with unsafe methods must send
-     * @param stepUpExempt the session came from a sign-in link, and the user has no password with which to step up
      */
     public record SignIn(
-            String key, Instant authenticatedAt, Instant idleUntil, String csrfToken, boolean stepUpExempt) {
+            String key, Instant authenticatedAt, Instant idleUntil, String csrfToken) {
         @Override
         public String toString() {
             return "SignIn[" + authenticatedAt + "]";
@@ -54,8 +56,15 @@ public record Caller(
         scopes = Set.copyOf(scopes);
         orgScopes = Map.copyOf(orgScopes);
         roles = Map.copyOf(roles);
-        grants = List.copyOf(grants);
-    }
+        grants = List.copyOf(grants); barred = Map.copyOf(barred); }
+
+/** Returns this caller without any permission in the orgs that refuse it. */
+public Caller barredFrom(Map<String, Problem> refusals) {
+ Map<String, Set<String>> remaining = new HashMap<>(orgScopes);
+ refusals.keySet().forEach(orgId -> remaining.replace(orgId, Set.of()));
+ List<HeldGrant> held = grants.stream().filter(grant -> !refusals.containsKey(grant.orgId())).toList();
+ return new Caller(actor, tokenId, scopes, operator, remaining, roles, binding, expiresAt, session, held, refusals);
+}
 
     /** The id the token is bound to, or null. */
     public @Nullable String tokenResource() {

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * kind       credential                           fields
  * token      personal token                       token_id
  * access     access token of a sign-in            token_id, expires_at
- * session    console session                      token_id, authenticated_at, idle_until, step_up_exempt
+ * session    console session                      token_id, authenticated_at, idle_until
  * principal  access token of a service principal  principal_id, token_id, scopes, expires_at
  * </pre>
  *
@@ -69,13 +69,12 @@ public final class Credentials {
         return out;
     }
 
-    public static ObjectNode session(String tokenId, Instant authenticatedAt, Instant idleUntil, boolean stepUpExempt) {
-        ObjectNode out = Json.object()
+    public static ObjectNode session(String tokenId, Instant authenticatedAt, Instant idleUntil) { return Json.object()
                 .put("kind", SESSION)
                 .put("token_id", tokenId)
                 .put("authenticated_at", authenticatedAt.toString())
                 .put("idle_until", idleUntil.toString());
-        return stepUpExempt ? out.put("step_up_exempt", true) : out;
+        
     }
 
     /**

@@ -34,6 +34,8 @@ final class GrantRules {
             certificates.get certificates.list certificates.manage certificates.renew certificates.upload
             databases.attach databases.delete databases.detach databases.drill databases.get databases.import
             databases.password databases.resize databases.restore databases.upgrade
+            deploy_approvals.approve deploy_approvals.create deploy_approvals.get deploy_approvals.list deploy_approvals.override
+            deploy_approvals.reject
             deploys.create deploys.get deploys.list
             egress.get egress.set
             endpoints.list

@@ -41,7 +41,7 @@ public final class TokenAuthenticator implements Authenticator {
             String email,
             Set<String> scopes,
             @Nullable String resource,
-            Instant expiresAt,
+            Instant createdAt, Instant expiresAt,
             boolean revoked,
             boolean operator,
             boolean disabled) {
@@ -51,7 +51,7 @@ public final class TokenAuthenticator implements Authenticator {
                     row.getString("email"),
                     Set.of(row.getString("scopes").split(" ")),
                     row.getString("resource"),
-                    AggregateRow.instant(row, "expires_at"),
+                    AggregateRow.instant(row, "created_at"), AggregateRow.instant(row, "expires_at"),
                     row.getBoolean("revoked"),
                     row.getBoolean("operator"),
                     row.getBoolean("disabled"));
@@ -74,12 +74,14 @@ public final class TokenAuthenticator implements Authenticator {
         }
     }
 
-    private final StateReader state;
+    private record UserToken(Caller caller, Instant createdAt) {}
+
+private final StateReader state; private final CredentialRules rules;
     private final Clock clock;
     private final BiFunction<Handle, String, List<HeldGrant>> grantsOfUser;
 
     public TokenAuthenticator(
-            StateReader state, Clock clock, BiFunction<Handle, String, List<HeldGrant>> grantsOfUser) {
+            StateReader state, Clock clock, BiFunction<Handle, String, List<HeldGrant>> grantsOfUser, CredentialRules rules) { this.rules = rules;
         this.grantsOfUser = grantsOfUser;
         this.state = state;
         this.clock = clock;
@@ -114,8 +116,7 @@ public final class TokenAuthenticator implements Authenticator {
                         record.key(),
                         Instant.parse(content.path("authenticated_at").asText()),
                         idleUntil,
-                        TokenSecrets.csrf(cookie),
-                        content.path("step_up_exempt").asBoolean()));
+                        TokenSecrets.csrf(cookie)));
     }
 
     /**
@@ -161,8 +162,7 @@ public final class TokenAuthenticator implements Authenticator {
 
     private Caller ofUser(JsonNode content, @Nullable Instant end, Caller.@Nullable SignIn session) {
         String tokenId = content.path("token_id").asText();
-        return state.read(handle -> {
-            Row row = find(handle, tokenId).orElseThrow(() -> refusal(ErrorCode.UNAUTHORIZED, "the token is unknown"));
+        UserToken token = state.read(handle -> { Row row = find(handle, tokenId).orElseThrow(() -> refusal(ErrorCode.UNAUTHORIZED, "the token is unknown"));
             if (row.revoked()) {
                 throw refusal(ErrorCode.TOKEN_REVOKED, "the token was revoked");
             }
@@ -175,8 +175,7 @@ public final class TokenAuthenticator implements Authenticator {
             Memberships memberships = memberships(handle, row.userId(), row.email());
             List<HeldGrant> grants = grantsOfUser.apply(handle, row.userId());
             grants.forEach(memberships::add);
-            return new Caller(
-                    new Actor("user", row.userId()),
+            Caller caller = new Caller(new Actor("user", row.userId()),
                     tokenId,
                     row.scopes(),
                     row.operator(),
@@ -184,9 +183,8 @@ public final class TokenAuthenticator implements Authenticator {
                     memberships.roles(),
                     binding(handle, row.resource()),
                     end == null || row.expiresAt().isBefore(end) ? row.expiresAt() : end,
-                    session,
-                    grants);
-        });
+                    session, grants, Map.of()); return new UserToken(caller, row.createdAt()); });
+return token.caller().barredFrom(rules.check(token.caller(), token.createdAt()));
     }
 
     /** The scopes are those granted to the token, limited to those that the principal still has. */
@@ -209,7 +207,7 @@ public final class TokenAuthenticator implements Authenticator {
                     binding(handle, row.resource()),
                     end,
                     null,
-                    List.of());
+                    List.of(), Map.of());
         });
     }
 
@@ -242,7 +240,7 @@ public final class TokenAuthenticator implements Authenticator {
     private static Optional<Row> find(Handle handle, String tokenId) {
         return handle.createQuery("""
             SELECT t.user_id, t.scopes, t.resource, t.expires_at, t.deleted_at IS NOT NULL AS revoked,
-                   u.email, u.operator, u.disabled
+                   t.created_at, u.email, u.operator, u.disabled
             FROM tokens t JOIN users u ON u.id = t.user_id
             WHERE t.id = :id\
             """)

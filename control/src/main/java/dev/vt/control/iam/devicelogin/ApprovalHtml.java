@@ -1,5 +1,7 @@
 package dev.vt.control.iam.devicelogin;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -33,16 +35,19 @@ final class ApprovalHtml {
 
     private ApprovalHtml() {}
 
-    static String signIn(String code, String problem) {
+    /** @param providers the names of the identity providers, whose sign-in runs in the console */
+static String signIn(String code, String problem, List<String> providers) {
+String links = providers.stream().map(name -> "<p><a href=\"/sso/%1$s?device=%2$s\">Sign in with %1$s</a></p>"
+  .formatted(escape(name), URLEncoder.encode(code, StandardCharsets.UTF_8))).collect(Collectors.joining());
         return page("Sign in", problem(problem) + """
                 <p>Sign in to review the request from the application that shows this code.</p>
-                <form method="post" action="/device/sign-in">
+                %s<form method="post" action="/device/sign-in">
                 <input type="hidden" name="code" value="%s">
                 <label>Email address <input name="email" type="email" autocomplete="username" required></label>
                 <label>Password <input name="password" type="password" autocomplete="current-password" required></label>
                 <label>Authenticator code, if you use one <input name="totp" inputmode="numeric" autocomplete="one-time-code"></label>
                 <button>Sign in</button>
-                </form>""".formatted(escape(code)));
+                </form>""".formatted(links, escape(code)));
     }
 
     static String askCode(String who, String problem) {

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,7 +56,7 @@ final class ApprovalPage implements HttpService {
             "Cache-Control", "no-store");
 
     private final DeviceFlow flow;
-    private final SignIns signIns;
+    private final SignIns signIns; private final Supplier<List<String>> providers;
     private final Authenticator authenticator;
     private final Users users;
     private final RateLimiter limiter;
@@ -65,7 +66,7 @@ final class ApprovalPage implements HttpService {
 
     ApprovalPage(
             DeviceFlow flow,
-            SignIns signIns,
+            SignIns signIns, Supplier<List<String>> providers,
             Authenticator authenticator,
             Users users,
             RateLimiter limiter,
@@ -73,7 +74,7 @@ final class ApprovalPage implements HttpService {
             Clock clock,
             boolean tls) {
         this.flow = flow;
-        this.signIns = signIns;
+        this.signIns = signIns; this.providers = providers;
         this.authenticator = authenticator;
         this.users = users;
         this.limiter = limiter;
@@ -122,7 +123,7 @@ final class ApprovalPage implements HttpService {
         String code = request.query().first("code").orElse("");
         Optional<Caller> caller = caller(request);
         if (caller.isEmpty()) {
-            send(response, 200, ApprovalHtml.signIn(code, ""));
+            send(response, 200, signInForm(code, ""));
             return;
         }
         String who = users.find(caller.get().actor().id()).map(User::email).orElse("");
@@ -134,7 +135,7 @@ final class ApprovalPage implements HttpService {
         Caller.SignIn session = Objects.requireNonNull(caller.get().session());
         Optional<Problem> old = Gatekeeper.stepUp(session, clock.instant());
         if (old.isPresent()) {
-            send(response, 200, ApprovalHtml.signIn(code, old.get().detail()));
+            send(response, 200, signInForm(code, old.get().detail()));
             return;
         }
         Optional<DeviceGrant> grant = flow.pending(code);
@@ -164,7 +165,7 @@ final class ApprovalPage implements HttpService {
             send(
                     response,
                     e.problem().code().status(),
-                    ApprovalHtml.signIn(code, e.problem().detail()));
+                    signInForm(code, e.problem().detail()));
         }
     }
 
@@ -184,7 +185,7 @@ final class ApprovalPage implements HttpService {
             send(
                     response,
                     old.get().code().status(),
-                    ApprovalHtml.signIn(form.getOrDefault("code", ""), old.get().detail()));
+                    signInForm(form.getOrDefault("code", ""), old.get().detail()));
             return;
         }
         boolean approve = form.getOrDefault("decision", "").equals("approve");
@@ -192,7 +193,9 @@ final class ApprovalPage implements HttpService {
         send(response, 200, ApprovalHtml.done(approve));
     }
 
-    private Optional<Caller> caller(ServerRequest request) {
+    private String signInForm(String code, String problem) { return ApprovalHtml.signIn(code, problem, providers.get()); }
+
+private Optional<Caller> caller(ServerRequest request) {
         String prefix = Gatekeeper.COOKIE + "=";
         for (String pair : header(request, "Cookie").split(";")) {
             if (pair.strip().startsWith(prefix)) {

@@ -30,7 +30,7 @@ public final class DeviceFeature implements Feature {
             KeyWrapper keys,
             Tokens tokens,
             Users users,
-            SignIns signIns,
+            SignIns signIns, Supplier<List<String>> ssoProviders,
             AuthWrites writes,
             Authenticator authenticator,
             RateLimiter limiter,
@@ -53,7 +53,7 @@ public final class DeviceFeature implements Feature {
                 new DeviceGrants(w.state(), w.random()), families, w.users(), w.writes(), w.clock(), w.random());
         this.handlers = new DeviceHandlers(flow, families, w.clock(), w.tls());
         this.page = new ApprovalPage(
-                flow, w.signIns(), w.authenticator(), w.users(), w.limiter(), w.limits(), w.clock(), w.tls());
+                flow, w.signIns(), w.ssoProviders(), w.authenticator(), w.users(), w.limiter(), w.limits(), w.clock(), w.tls());
     }
 
     @Override

@@ -10,10 +10,7 @@ import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.token.Tokens;
 import dev.vt.control.iam.user.User;
 import dev.vt.control.iam.user.Users;
-import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
-import dev.vt.kernel.Problem;
-import dev.vt.kernel.ProblemException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -74,11 +71,7 @@ final class AuthenticatorHandlers {
 
     private Reply enrol(Call call) {
         User user = self(call);
-        if (SessionHandlers.session(call.caller()).stepUpExempt()) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.INVALID_STATE, "set a password before you add an authenticator")
-                            .withHint("open the link that this command prints: vt users invite " + user.email()));
-        }
+        signIns.requireLocalSignIn(user);
         AtomicReference<String> secret = new AtomicReference<>();
         writes.run(call.caller().actor(), draft -> {
             secret.set(authenticators.enrol(draft, user.id()));

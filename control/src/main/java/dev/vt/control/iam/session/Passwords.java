@@ -58,7 +58,7 @@ public final class Passwords {
                 null));
     }
 
-    boolean isSet(String userId) {
+    public boolean isSet(String userId) {
         return state.side(Credentials.KIND, record(userId)).isPresent();
     }
 

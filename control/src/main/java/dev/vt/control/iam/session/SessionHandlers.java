@@ -8,6 +8,7 @@ import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.audit.AuditEntry;
@@ -131,11 +132,7 @@ final class SessionHandlers {
 
     /** Returns the response that identifies the user and sets the new session cookie. */
     static Reply answer(User user, Sessions.Opened session) {
-        ObjectNode out = Json.object()
-                .put("user_id", user.id())
-                .put("email", user.email())
-                .put("csrf_token", session.csrfToken())
-                .put("expires_at", session.expiresAt().toString());
+        ObjectNode out = RecordJson.write(new SessionResponse(user.id(), user.email(), session.csrfToken(), session.expiresAt()));
         return Reply.ok(out).withHeader("Set-Cookie", session.setCookie());
     }
 

@@ -70,14 +70,14 @@ public final class Sessions implements Gatekeeper.SessionUse {
 
     /** Opens a session for the draft's actor. */
     Opened open(Draft draft) {
-        return open(draft, draft.now(), false, Instant.MAX);
+        return open(draft, draft.now(), Instant.MAX);
     }
 
     /** Opens a session that expires at {@code notAfter} at the latest. */
-    Opened open(Draft draft, Instant authenticatedAt, boolean stepUpExempt, Instant notAfter) {
+    public Opened open(Draft draft, Instant authenticatedAt, Instant notAfter) {
         Instant end = Collections.min(List.of(draft.now().plus(LIFE), notAfter));
         String tokenId = Tokens.createSignIn(draft, "console", "console", Scopes.all(), end);
-        return store(draft, tokenId, authenticatedAt, stepUpExempt, end);
+        return store(draft, tokenId, authenticatedAt, end);
     }
 
     /** Replaces the session's cookie and records that the user has just authenticated. */
@@ -90,17 +90,18 @@ public final class Sessions implements Gatekeeper.SessionUse {
         return replaceCookie(draft, caller, session, session.authenticatedAt());
     }
 
-    private Opened replaceCookie(Draft draft, Caller caller, Caller.SignIn session, Instant authenticatedAt) {
+    /** Replaces the session's cookie and sets its authentication time. */
+public Opened replaceCookie(Draft draft, Caller caller, Caller.SignIn session, Instant authenticatedAt) {
         draft.require(new Precondition.Side(Credentials.KIND, session.key(), version(session)))
                 .side(new SideOperation.Delete(Credentials.KIND, session.key()));
-        return store(draft, caller.tokenId(), authenticatedAt, session.stepUpExempt(), caller.expiresAt());
+        return store(draft, caller.tokenId(), authenticatedAt,  caller.expiresAt());
     }
 
-    private Opened store(Draft draft, String tokenId, Instant authenticatedAt, boolean stepUpExempt, Instant end) {
+    private Opened store(Draft draft, String tokenId, Instant authenticatedAt,  Instant end) {
         String cookie = TokenSecrets.next(TokenSecrets.SESSION, random);
         draft.side(Credentials.store(
                 cookie,
-                Credentials.session(tokenId, authenticatedAt, draft.now().plus(IDLE), stepUpExempt),
+                Credentials.session(tokenId, authenticatedAt, draft.now().plus(IDLE)),
                 retention.until(end)));
         return new Opened(cookie, end);
     }
@@ -133,8 +134,7 @@ public final class Sessions implements Gatekeeper.SessionUse {
                                 Json.bytes(Credentials.session(
                                         caller.tokenId(),
                                         session.authenticatedAt(),
-                                        draft.now().plus(IDLE),
-                                        session.stepUpExempt())),
+                                        draft.now().plus(IDLE))),
                                 found.expiresAt())));
             });
         } catch (ProblemException e) {

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Checks passwords and opens sessions, for the API and the device approval page. Thread-safe. */
 public final class SignIns {
@@ -43,8 +44,10 @@ public final class SignIns {
     private final LoginGuard codes;
 
     private final Authenticators authenticators;
+private final Predicate<String> usesSso;
 
-    public SignIns(
+    /** @param usesSso whether the user with this id is linked to an identity provider */
+public SignIns(
             Users users,
             Passwords passwords,
             Authenticators authenticators,
@@ -52,7 +55,7 @@ public final class SignIns {
             Tokens tokens,
             AuthWrites writes,
             DenyAudits denials,
-            Clock clock) {
+            Predicate<String> usesSso, Clock clock) { this.usesSso = usesSso;
         this.authenticators = authenticators;
         this.users = users;
         this.passwords = passwords;
@@ -96,7 +99,7 @@ public final class SignIns {
         return open(action, user, code, client, draft -> {
             consumeProof.accept(draft);
             Instant authenticatedAt = authenticators.required(user.id()) ? draft.now() : Instant.EPOCH;
-            return sessions.open(draft, authenticatedAt, !passwords.isSet(user.id()), holder.expiresAt());
+            return sessions.open(draft, authenticatedAt,  holder.expiresAt());
         });
     }
 
@@ -163,8 +166,21 @@ public final class SignIns {
             deny(action, user, ErrorCode.USER_DISABLED, client);
             throw new ProblemException(Problem.of(ErrorCode.USER_DISABLED, "the user is disabled"));
         }
-        return known;
+        if (signsInAtProvider(known)) { deny(action, user, ErrorCode.SSO_REQUIRED, client); }
+requireLocalSignIn(known);
+return known;
     }
+
+/** @throws ProblemException {@code sso_required} if the user's password and second factor are the provider's */
+void requireLocalSignIn(User user) {
+ if (signsInAtProvider(user)) {
+  throw new ProblemException(Problem.of(ErrorCode.SSO_REQUIRED, "this account signs in at its identity provider")
+    .withHint("choose the provider on the sign-in page"));
+ }
+}
+
+/** Operators keep their password, so that they can repair the settings of a provider. */
+private boolean signsInAtProvider(User user) { return !user.operator() && usesSso.test(user.id()); }
 
     /** The submitted email address is not recorded, because it could be any text. */
     private void deny(String action, Optional<User> user, ErrorCode code, Client client) {

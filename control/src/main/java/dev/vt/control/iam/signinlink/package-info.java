@@ -22,10 +22,8 @@
  *   <li><b>Step-up.</b> Tokens are exempt from step-up authentication, but they cannot manage authenticators, which
  *       sessions can. Redeeming a link therefore does not count as entering the password: otherwise a stolen token could
  *       add an authenticator and lock the user out. An authenticator code does count, as in any step-up.
- *   <li><b>Users without a password</b>, such as the operator that {@code ./dev up} creates, could never step up. Their
- *       session is exempt, as their token is. It can also approve a device, which yields a token that the first token
- *       could have created directly. It cannot add an authenticator or set a password. A password is set through an
- *       invitation, which ends all of the user's sessions.
+ *   <li><b>Users without a password</b>, such as the operator that {@code ./dev up} creates, step up at their identity
+ *       provider, or first set a password through an invitation.
  * </ul>
  */
 @NullMarked

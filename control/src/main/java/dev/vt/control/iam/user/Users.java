@@ -9,6 +9,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The facade for users: looks them up, and adds user events to another feature's batch. Thread-safe. */
 public final class Users {
@@ -65,7 +66,14 @@ public final class Users {
         draft.append(encode(userId, new UserEvent.Created(email, null, true, "bootstrap")));
     }
 
-    /** Enables the user and makes them an operator. */
+    /** Adds a user on their first single sign-on. A group mapping stands for the invitation. */
+public static void addFromProvider(Draft draft, String userId, String email, @Nullable String displayName) {
+ draft.expect(User.key(userId), 0);
+ claimEmail(draft, userId, email);
+ draft.append(encode(userId, new UserEvent.Created(email, displayName, false, "invite")));
+}
+
+/** Enables the user and makes them an operator. */
     public static void recover(Draft draft, User user) {
         draft.expect(user.key(), user.row().resourceVersion());
         draft.decided(

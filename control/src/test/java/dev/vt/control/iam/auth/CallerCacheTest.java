@@ -11,6 +11,7 @@ import dev.vt.eventlog.Batch;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Projection;
+import dev.vt.eventlog.Projection.ViewTable;
 import dev.vt.eventlog.SideOperation;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.ErrorCode;
@@ -74,7 +75,7 @@ class CallerCacheTest {
 
         @Override
         public Caller session(String cookie) {
-            return caller(new Caller.SignIn("key", clock.instant(), idleUntil, "csrf", false));
+            return caller(new Caller.SignIn("key", clock.instant(), idleUntil, "csrf"));
         }
 
         private Caller caller(Caller.@Nullable SignIn session) {
@@ -92,7 +93,7 @@ class CallerCacheTest {
                     null,
                     clock.instant().plus(Duration.ofMinutes(15)),
                     session,
-                    List.of());
+                    List.of(), Map.of());
         }
     }
 

@@ -70,11 +70,11 @@ class PermissionsMatrixTest {
             "sites:write");
     private static final Set<String> ADMINISTER = Set.of(
             "exec:write", "sites:login", "projects:write", "ipv4:write", "audit:read", "sites:admin", "orgs:admin");
-    private static final Set<String> OWNER_ONLY = Set.of("orgs.delete", "secrets.export");
+    private static final Set<String> OWNER_ONLY = Set.of("orgs.delete", "org_policy.set", "secrets.export");
 
     /** The resource types that are created from their golden event, with the prefixes of their ids. */
     private static final Map<String, String> ID_PREFIXES = Map.ofEntries(
-            Map.entry("task", "task"),
+            Map.entry("task", "task"), Map.entry("deploy_approval", "appr"),
             Map.entry("database", "pg"),
             Map.entry("volume", "vol"),
             Map.entry("attachment", "att"),
@@ -85,7 +85,7 @@ class PermissionsMatrixTest {
 
     /** Likewise, for the types that belong to the org itself. */
     private static final Map<String, String> ORG_ID_PREFIXES = Map.ofEntries(
-            Map.entry("alert", "alrt"),
+            Map.entry("alert", "alrt"), Map.entry("group_mapping", "gmap"),
             Map.entry("alert_channel", "achn"),
             Map.entry("site_host", "shost"),
             Map.entry("role", "role"),
@@ -439,7 +439,7 @@ class PermissionsMatrixTest {
         return sample;
     }
 
-    private static ObjectNode sample(String noun, String event) {
+    static ObjectNode sample(String noun, String event) {
         try {
             return (ObjectNode)
                     Json.parse(Files.readAllBytes(Path.of("src/test/resources/golden/event", noun, event + "@1.json")));

@@ -9,6 +9,9 @@ import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Json;
 import java.time.Duration;
 import java.util.List;
@@ -24,12 +27,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class StepUpTest {
     /**
      * The operations on members, roles, principals, enrollment tokens, configuration, servers, the CA, gossip keys, revocation,
-     * org deletion and the export of secrets. Creating a token or a browser CLI session and approving a device login are included because their
+     * org deletion, single sign-on, org policies, deploy approvals and the export of secrets. Creating a token or a browser CLI session and approving a device login are included because their
      * credentials never need step-up, so a stolen cookie must not be exchanged for one.
      */
     private static final Pattern LISTED = Pattern.compile(
             "(members|users|service_principals|enrollment_tokens|servers|cluster\\.(authority|gossip_keys)|auth\\.totp)\\..*"
-                    + "|config\\.(set|rollback)|(tokens|cli_sessions)\\.create|auth\\.device\\.decide|(nodes|edges)\\.revoke|nodes\\.delete|orgs\\.delete|secrets\\.export");
+                    + "|config\\.(set|rollback)|(tokens|cli_sessions)\\.create|auth\\.device\\.decide|(nodes|edges)\\.revoke|nodes\\.delete|orgs\\.delete|secrets\\.export"
++ "|(roles|grants|access_reviews|sso_providers|sso_identities|group_mappings)\\..*|auth\\.sso\\.link|org_policy\\.set|deploy_approvals\\.(approve|override)");
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([^}]*)}");
     private static final String EMAIL = "ada@example.com";
@@ -67,7 +71,7 @@ class StepUpTest {
                 "user_id",
                 all.userId(),
                 "env_id",
-                Shop.on(server).envId());
+                Shop.on(server).envId(), "role_id", sample("role", "role"), "grant_id", sample("grant", "grant"), "group_mapping_id", sample("group_mapping", "gmap"), "deploy_approval_id", sample("deploy_approval", "appr"));
         server.advance(Duration.ofMinutes(11));
 
         List<Endpoint> asking = server.control().endpoints().stream()
@@ -87,7 +91,16 @@ class StepUpTest {
                 .isEqualTo(201);
     }
 
-    private String member() {
+    /** Creates a resource of the org from its golden event. */
+private String sample(String type, String idPrefix) {
+ String id = idPrefix + "_" + "1".repeat(26);
+ String created = type + ".created";
+ NewEvent event = new NewEvent(new AggregateKey(type, id), created, Owner.org(server.orgId()), PermissionsMatrixTest.sample(type, created));
+ server.control().system().asSystem("test", draft -> draft.append(event));
+ return id;
+}
+
+private String member() {
         return server.operator()
                 .get("/v1/orgs/" + server.orgId() + "/members")
                 .json()

@@ -180,13 +180,12 @@ class SignInLinkTest {
     }
 
     @Test
-    void aUserWithoutAPasswordNeedsNoStepUpButCannotAddAnAuthenticator() {
-        TestClient session = session(redeem(link(server.operator())));
-        server.advance(Duration.ofHours(1));
-        // The first request extends the idle timeout, which rewrites the session's record.
-        session.get("/v1/auth/whoami");
+    void aUserWithoutAPasswordDoesNotSkipStepUp() {
+TestClient session = session(redeem(link(server.operator())));
 
-        assertThat(createToken(session, Duration.ofDays(1)).status()).isEqualTo(201);
-        assertThat(session.send("POST", "/v1/auth/totp", null).code()).isEqualTo("invalid_state");
+assertThat(createToken(session, Duration.ofDays(1)).code()).isEqualTo("step_up_required");
+assertThat(session.send("POST", "/v1/auth/totp", null).code()).isEqualTo("step_up_required");
+assertThat(session.send("POST", "/v1/cli-sessions", null).code()).isEqualTo("step_up_required");
+assertThat(session.post("/v1/auth/step-up", Json.object().put("password", "")).code()).isEqualTo("invalid_credentials");
     }
 }

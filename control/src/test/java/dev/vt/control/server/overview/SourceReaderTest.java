@@ -55,7 +55,7 @@ class SourceReaderTest {
                 binding,
                 Instant.MAX,
                 null,
-                List.of());
+                List.of(), Map.of());
     }
 
     private static ProblemList read(List<OverviewSource> sources, Caller caller) {
