@@ -1,6 +1,6 @@
 import { send, useGet, useList, useOrg } from '../../api';
 import { Action, Section, Table } from '../../ui';
-import { useGrantTargets } from '../';
+import { useGrantTargets } from '../access/RoleGrants';
 
 const MAPPINGS = '/v1/orgs/{org_id}/group-mappings';
 

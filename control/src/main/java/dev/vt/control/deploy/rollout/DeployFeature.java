@@ -70,7 +70,7 @@ public ReviewedDeploys reviewed() { return reviewed; }
 
     /** Adds a deploy of one process, which leaves the others as they are. */
     public void startProcess(Draft draft, Env env, Release release, String process) {
-        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(process), null, false, true));
+        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(process), null, false, true, true, DeployWriter.Origin.SERVER));
     }
 
     /** Undoes {@link #startProcess}. */
