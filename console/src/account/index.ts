@@ -7,6 +7,7 @@ const page = (name: keyof typeof import('./pages')) => lazy(async () => ({ defau
 export default {
   routes: [
     { path: '/orgs/:org/members', page: page('Members') },
+    { path: '/orgs/:org/members/review', page: page('AccessReview') },
     { path: '/orgs/:org/service-principals', page: page('Principals') },
     { path: '/orgs/:org/audit', page: page('OrgAudit') },
     { path: '/cluster/users', page: page('Users'), operator: true },

@@ -1,4 +1,5 @@
 // The pages load as one chunk, which compresses much better than a chunk for each.
+export { default as AccessReview } from './access/AccessReview';
 export { default as Members } from './access/Members';
 export { default as Principals } from './access/Principals';
 export { default as Tokens } from './access/Tokens';

@@ -5,7 +5,7 @@ export type EventScope = Partial<Record<'aggregate_type' | 'org_id' | 'app_id' |
 
 /** Paths that depend on only a few aggregate types, by their last segment. Any other path depends on all types. */
 const DEPENDENCIES: Record<string, string[] | undefined> = {
-  whoami: ['user', 'org', 'org_member'],
+  whoami: ['user', 'org', 'org_member', 'grant', 'role'],
   '{org_id}': ['org'],
   projects: ['project'],
   apps: ['app'],
@@ -19,6 +19,8 @@ const DEPENDENCIES: Record<string, string[] | undefined> = {
   validate: [],
   capabilities: ['node', 'config'],
   version: [],
+  // A reviewer signs the report that they read, so it must not change on the screen.
+  'access-report': [],
   doctor: ['node', 'server', 'config'],
   // These two connect to a site host.
   updates: ['site_release'],

@@ -1,6 +1,8 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import { useLocation } from 'wouter-preact';
 import { get } from './client';
+import { grantsAllow } from './grants';
 import { queryClient, useGet } from './queries';
 import { denial, type Requirement } from './roles';
 import { isSessionError } from './transport';
@@ -50,6 +52,8 @@ export function useDenial(needs: Requirement | undefined): string | undefined {
     { org_id: org?.org_id ?? '' },
     { enabled: needs === 'exec' && org?.role === 'developer' },
   );
+  const [url] = useLocation();
+  if (needs && org && grantsAllow(needs, org, url)) return undefined;
   return (
     needs &&
     denial(needs, {

@@ -13,9 +13,9 @@ export default {
     { path: '/orgs/:org/volumes/:volume', page: lazy(() => import('./storage/Volume')) },
   ],
   nav: [
-    { group: 'Org', label: 'Apps', icon: 'apps', href: '/orgs/:org/apps', order: 10 },
-    { group: 'Org', label: 'Volumes', icon: 'disk', href: '/orgs/:org/volumes', order: 14 },
-    { group: 'Org', label: 'Projects', icon: 'layers', href: '/orgs/:org/projects', order: 18 },
+    { group: 'Org', label: 'Apps', icon: 'apps', href: '/orgs/:org/apps', grants: 'apps', order: 10 },
+    { group: 'Org', label: 'Volumes', icon: 'disk', href: '/orgs/:org/volumes', grants: 'apps', order: 14 },
+    { group: 'Org', label: 'Projects', icon: 'layers', href: '/orgs/:org/projects', grants: 'apps', order: 18 },
   ],
   search: [searchEnvironments, searchVolumes],
 } satisfies Area;

@@ -3,5 +3,5 @@ import type { Area } from '../shell/area';
 
 export default {
   routes: [{ path: '/orgs/:org/backups', page: lazy(() => import('./Backups')) }],
-  nav: [{ group: 'Org', label: 'Backups', icon: 'shield', href: '/orgs/:org/backups', order: 16 }],
+  nav: [{ group: 'Org', label: 'Backups', icon: 'shield', href: '/orgs/:org/backups', grants: 'any', order: 16 }],
 } satisfies Area;

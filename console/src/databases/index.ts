@@ -6,5 +6,5 @@ export default {
     { path: '/orgs/:org/databases', page: lazy(() => import('./Databases')) },
     { path: '/orgs/:org/databases/:database', page: lazy(() => import('./Database')) },
   ],
-  nav: [{ group: 'Org', label: 'Databases', icon: 'server', href: '/orgs/:org/databases', order: 14 }],
+  nav: [{ group: 'Org', label: 'Databases', icon: 'server', href: '/orgs/:org/databases', grants: 'apps', order: 14 }],
 } satisfies Area;

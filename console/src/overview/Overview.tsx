@@ -1,6 +1,7 @@
 import { Link } from 'wouter-preact';
-import { envHref, orgHref, useList, useSession } from '../api';
+import { envHref, hasGrantIn, hasOnlyParts, orgHref, useList, useOrg, useSession } from '../api';
 import { envHealth, readyCount } from '../apps/health';
+import { siteHref } from '../sites/names';
 import { Button, Empty, Notice, Page, Section, Status, Table, Tag, Time } from '../ui';
 import { ClusterSummary } from './ClusterSummary';
 import './overview.css';
@@ -18,40 +19,60 @@ export function Overview() {
       actions={<Button href={org ? orgHref(org, '/running') : '/running'}>Running operations</Button>}
     >
       <Problems />
-      <Section title="Apps" actions={org && !firstVisit && <Link href={orgHref(org, '/apps')}>All apps</Link>}>
-        {truncated && <Notice>This table shows only the first {MAX_ENVIRONMENTS} environments.</Notice>}
-        <Table
-          label="Apps"
-          rows={rows}
-          rowKey={({ context }) => context.env.id}
-          search={({ context }) => `${context.app.name} ${context.env.name}`}
-          columns={[
-            {
-              header: 'App',
-              cell: ({ context }) => <Link href={envHref(context)}>{context.app.name}</Link>,
-              sort: ({ context }) => context.app.name,
-            },
-            {
-              header: 'Environment',
-              cell: ({ context }) => <Tag>{context.env.name}</Tag>,
-              sort: ({ context }) => context.env.name,
-            },
-            { header: 'Status', cell: ({ status }) => <EnvState status={status} /> },
-            {
-              header: 'Instances',
-              cell: ({ status }) => status?.data && readyCount(status.data.processes),
-            },
-            {
-              header: 'Last deploy',
-              cell: ({ lastDeploy }) => <Time value={lastDeploy?.created_at} />,
-              sort: ({ lastDeploy }) => lastDeploy?.created_at ?? '',
-            },
-          ]}
-          empty={<FirstStep hasNoNodes={nodes.data?.length === 0} />}
-        />
-      </Section>
+      {hasGrantIn(org, 'sites') && <GrantedSites />}
+      {(!hasOnlyParts(org) || hasGrantIn(org, 'apps')) && (
+        <Section title="Apps" actions={org && !firstVisit && <Link href={orgHref(org, '/apps')}>All apps</Link>}>
+          {truncated && <Notice>This table shows only the first {MAX_ENVIRONMENTS} environments.</Notice>}
+          <Table
+            label="Apps"
+            rows={rows}
+            rowKey={({ context }) => context.env.id}
+            search={({ context }) => `${context.app.name} ${context.env.name}`}
+            columns={[
+              {
+                header: 'App',
+                cell: ({ context }) => <Link href={envHref(context)}>{context.app.name}</Link>,
+                sort: ({ context }) => context.app.name,
+              },
+              {
+                header: 'Environment',
+                cell: ({ context }) => <Tag>{context.env.name}</Tag>,
+                sort: ({ context }) => context.env.name,
+              },
+              { header: 'Status', cell: ({ status }) => <EnvState status={status} /> },
+              {
+                header: 'Instances',
+                cell: ({ status }) => status?.data && readyCount(status.data.processes),
+              },
+              {
+                header: 'Last deploy',
+                cell: ({ lastDeploy }) => <Time value={lastDeploy?.created_at} />,
+                sort: ({ lastDeploy }) => lastDeploy?.created_at ?? '',
+              },
+            ]}
+            empty={<FirstStep hasNoNodes={nodes.data?.length === 0} />}
+          />
+        </Section>
+      )}
       {caller.operator && <ClusterSummary nodes={nodes} />}
     </Page>
+  );
+}
+
+function GrantedSites() {
+  const org = useOrg();
+  return (
+    <Section title="Sites">
+      <Table
+        label="Sites"
+        rows={useList('/v1/orgs/{org_id}/sites', { org_id: org.org_id })}
+        rowKey={(site) => site.id}
+        columns={[
+          { header: 'Site', cell: ({ name }) => <Link href={siteHref(org, name)}>{name}</Link> },
+          { header: 'State', cell: ({ state }) => <Status value={state} /> },
+        ]}
+      />
+    </Section>
   );
 }
 

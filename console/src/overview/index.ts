@@ -12,7 +12,7 @@ export default {
     { path: '/running', page: Running },
   ],
   nav: [
-    { group: 'Org', label: 'Overview', icon: 'home', href: '/orgs/:org', order: 0 },
-    { group: 'Org', label: 'Running operations', icon: 'clock', href: '/orgs/:org/running', order: 5 },
+    { group: 'Org', label: 'Overview', icon: 'home', href: '/orgs/:org', grants: 'any', order: 0 },
+    { group: 'Org', label: 'Running operations', icon: 'clock', href: '/orgs/:org/running', grants: 'any', order: 5 },
   ],
 } satisfies Area;

@@ -2,12 +2,16 @@ import type { ComponentChildren } from 'preact';
 import { Suspense } from 'preact/compat';
 import { useEffect, useErrorBoundary, useRef } from 'preact/hooks';
 import { Redirect, Route, Switch, useLocation, useParams } from 'wouter-preact';
-import { orgHref, useSession } from '../api';
+import { hasOnlyParts, orgHref, useSession } from '../api';
 import { Button, Empty, ErrorNotice, Loading, Page } from '../ui';
 import type { AreaRoute } from './area';
 import { areas } from './areas';
 
 const routes = areas.flatMap((area) => area.routes);
+const ORG_WIDE = areas
+  .flatMap((area) => area.nav ?? [])
+  .filter(({ href, grants }) => href.includes(':org') && !grants)
+  .map(({ href }) => href);
 
 /** Renders the page that matches the URL. */
 export function Pages() {
@@ -41,6 +45,9 @@ function GuardedPage({ route }: { route: AreaRoute }) {
   }
   if (route.path.startsWith('/orgs/:org') && wanted !== org?.name && wanted !== org?.org_id) {
     return <Unavailable title="Org not found">The org does not exist, or you are not a member of it.</Unavailable>;
+  }
+  if (hasOnlyParts(org) && ORG_WIDE.some((href) => route.path.startsWith(href))) {
+    return <Unavailable title="No access">This page requires a role on the whole org.</Unavailable>;
   }
   return (
     <Suspense fallback={<Loading />}>

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { useLocation } from 'wouter-preact';
-import { envHref, orgHref, useEnvironments, useSession } from '../api';
+import { envHref, hasCode, orgHref, useEnvironments, useSession } from '../api';
 import { rank } from '../lib/rank';
 import { Icon } from '../ui';
 import { useModal } from '../ui/Dialog';
@@ -43,7 +43,9 @@ function useSearchItems() {
   const [results, setResults] = useState<(SearchItem[] | null)[]>([]);
   useEffect(() => {
     for (const source of sources) {
-      void source.catch(() => null).then((items) => setResults((previous) => [...previous, items]));
+      void source
+        .catch((error: unknown) => (hasCode(error, 'insufficient_scope') ? [] : null))
+        .then((items) => setResults((previous) => [...previous, items]));
     }
   }, [sources]);
 

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useLocation, useRoute } from 'wouter-preact';
-import { ApiError, apiUrl, type Caller, type Membership } from '../api';
+import { ApiError, apiUrl, scopesAnywhere, type Caller, type Membership } from '../api';
 import { useLiveUpdates } from '../api/live';
 import { SessionContext } from '../api/session';
 import { Button } from '../ui';
@@ -67,7 +67,9 @@ function ConnectionBanner({ caller, org }: { caller: Caller; org: Membership | u
   const state = useLiveUpdates(
     caller.operator
       ? apiUrl('/v1/cluster/events/stream', {})
-      : org && apiUrl('/v1/orgs/{org_id}/events/stream', { org_id: org.org_id }),
+      : org && scopesAnywhere(org).includes('events:read')
+        ? apiUrl('/v1/orgs/{org_id}/events/stream', { org_id: org.org_id })
+        : undefined,
   );
   return (
     <div class="connection" role="status">

@@ -20,6 +20,8 @@ export interface NavEntry {
   href: string;
   /** The position within the group; lower comes first. */
   order: number;
+  /** Shows an org's page also to users who have only grants of this kind. */
+  grants?: 'apps' | 'sites' | 'any';
   operator?: boolean;
 }
 

@@ -1,4 +1,4 @@
-import { orgHref, useSession } from '../api';
+import { hasGrantIn, hasOnlyParts, orgHref, useSession } from '../api';
 import type { Area, NavEntry } from './area';
 
 export const areas = Object.values(
@@ -11,6 +11,10 @@ export function useNavEntries(): NavEntry[] {
   return areas
     .flatMap((area) => area.nav ?? [])
     .filter((entry) => (caller.operator || !entry.operator) && (org !== undefined || !entry.href.includes(':org')))
+    .filter(
+      ({ href, grants }) =>
+        !hasOnlyParts(org) || !href.includes(':org') || grants === 'any' || (grants && hasGrantIn(org, grants)),
+    )
     .map((entry) => ({ ...entry, href: org ? entry.href.replace('/orgs/:org', orgHref(org)) : entry.href }))
     .sort((a, b) => a.order - b.order);
 }

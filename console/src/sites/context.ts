@@ -1,4 +1,4 @@
-import { useGet, useList, useOrg } from '../api';
+import { hasOnlyParts, useGet, useList, useOrg } from '../api';
 import type { Env } from './names';
 
 export interface EnvProps {
@@ -18,11 +18,13 @@ export function useEnvs(site_name?: string) {
 }
 
 export function useHosts() {
-  return useList('/v1/orgs/{org_id}/site-hosts', { org_id: useOrg().org_id });
+  const org = useOrg();
+  return useList('/v1/orgs/{org_id}/site-hosts', { org_id: org.org_id }, { enabled: !hasOnlyParts(org) });
 }
 
 export function useSiteSettings() {
-  return useGet('/v1/orgs/{org_id}/site-settings', { org_id: useOrg().org_id });
+  const org = useOrg();
+  return useGet('/v1/orgs/{org_id}/site-settings', { org_id: org.org_id }, { enabled: !hasOnlyParts(org) });
 }
 
 /** Reads the newest releases of an environment. */

@@ -56,10 +56,10 @@ export default {
     { path: '/orgs/:org/site-settings', page: page('OrgSettings') },
   ],
   nav: [
-    { group: 'WordPress', label: 'Sites', icon: 'globe', href: '/orgs/:org/sites', order: 10 },
+    { group: 'WordPress', label: 'Sites', icon: 'globe', href: '/orgs/:org/sites', grants: 'sites', order: 10 },
     { group: 'WordPress', label: 'Updates', icon: 'download', href: '/orgs/:org/site-updates', order: 15 },
     { group: 'WordPress', label: 'Site hosts', icon: 'server', href: '/orgs/:org/site-hosts', order: 20 },
-    { group: 'WordPress', label: 'Jobs', icon: 'clock', href: '/orgs/:org/jobs', order: 30 },
+    { group: 'WordPress', label: 'Jobs', icon: 'clock', href: '/orgs/:org/jobs', grants: 'sites', order: 30 },
     { group: 'WordPress', label: 'Site settings', icon: 'settings', href: '/orgs/:org/site-settings', order: 40 },
   ],
   search: [sitesAndEnvironments, hosts, jobs],

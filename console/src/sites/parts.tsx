@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Link } from 'wouter-preact';
-import { orgHref, useDenial, useOrg } from '../api';
+import { hasOnlyParts, orgHref, useDenial, useOrg } from '../api';
 import { Button, capitalize, Copyable, Empty, Icon, Notice, Page, Status, type Tone } from '../ui';
 import { useHosts, type EnvProps } from './context';
 import { hostHref } from './names';
@@ -19,7 +19,8 @@ export function SiteUrl({ env }: EnvProps) {
 
 export function HostLink({ id }: { id: string }) {
   const host = useHosts().data?.find((candidate) => candidate.id === id);
-  return <Link href={hostHref(useOrg(), id)}>{host?.name ?? id}</Link>;
+  const org = useOrg();
+  return hasOnlyParts(org) ? <>–</> : <Link href={hostHref(org, id)}>{host?.name ?? id}</Link>;
 }
 
 /** A problem and its fix, which is either a command or a sentence. */

@@ -1,6 +1,8 @@
-import { send, useGet, useList, useOrg, useSession, type Schema } from '../../api';
-import { Action, Loaded, Page, Section, Table, Tag, Time } from '../../ui';
+import { orgHref, send, useGet, useList, useOrg, useSession, type Schema } from '../../api';
+import { Action, Button, Loaded, Page, Section, Table, Tag, Time } from '../../ui';
+import { CustomRoles } from './CustomRoles';
 import { InviteUser } from './Invite';
+import { RoleGrants } from './RoleGrants';
 import { parseRole, roleField } from './roles';
 
 export default function Members() {
@@ -8,6 +10,7 @@ export default function Members() {
   const { org_id, name: org } = useOrg();
   const actions = (
     <>
+      <Button href={orgHref({ name: org }, '/members/review')}>Review access</Button>
       <Action
         label="Add member"
         description="Adds a user by email address. A person without an account also needs an invitation from a cluster operator."
@@ -48,6 +51,8 @@ export default function Members() {
           { header: '', cell: (member) => <MemberActions member={member} /> },
         ]}
       />
+      <RoleGrants />
+      <CustomRoles />
       <ShellAccess />
     </Page>
   );
@@ -78,7 +83,7 @@ function MemberActions({ member }: { member: Schema<'Member'> }) {
         small
         label="Remove"
         title={`Remove ${member.email}`}
-        description={`The user loses access to ${org} immediately.`}
+        description={`The user loses access to ${org} immediately, including their grants.`}
         needs={needs}
         confirm={member.email}
         command={() => ['vt', 'orgs', 'members', 'remove', member.email, '--org', org]}

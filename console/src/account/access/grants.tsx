@@ -1,11 +1,8 @@
 // The scopes of a token or a service principal, and the resource that it is restricted to.
-import { useEnvironments, useSession } from '../../api';
+import { scopesAnywhere, useEnvironments, useSession } from '../../api';
 import { plural, shortId, type Words } from '../../ui';
 
 const MAX_SCOPES_SHOWN = 3;
-
-/** Scopes that belong to operators, and not to any role in an org. */
-const CLUSTER_SCOPE = /^(cluster|nodes|vms):/;
 
 /** Returns the projects, apps and environments of the current org, labelled by their paths. */
 export function useResources() {
@@ -27,8 +24,9 @@ export function useResources() {
 
 /** Returns the scopes that the user can pass on. */
 export function useScopes(holder: 'token' | 'principal'): string[] {
-  const { caller } = useSession();
-  return caller.token.scopes.filter((scope) => !CLUSTER_SCOPE.test(scope) || (holder === 'token' && caller.operator));
+  const { caller, org } = useSession();
+  const held = holder === 'token' ? caller.orgs.flatMap(scopesAnywhere) : (org?.scopes ?? []);
+  return caller.token.scopes.filter((scope) => held.includes(scope) || (holder === 'token' && caller.operator));
 }
 
 export function scopeFlags(scopes: string[]): Words {

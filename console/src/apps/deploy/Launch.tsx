@@ -27,7 +27,7 @@ export default function Launch() {
   const org = useOrg();
   const projects = useList('/v1/orgs/{org_id}/projects', { org_id: org.org_id });
   const denial = useDenial('developer');
-  const mayCreateProject = !useDenial('admin');
+  const mayCreateProject = org.scopes?.includes('projects:write');
   return (
     <Page
       title="Launch an app"

@@ -55,11 +55,16 @@ function useEvents(context: EnvContext, filter: Query) {
       let history = queryClient.getQueryData<History>(queryKey) ?? { newestFirst: [], cursor: 0, complete: false };
       for (let pages = 0; pages < MAX_PAGES_PER_FETCH; pages++) {
         const query = { ...filter, env_id, limit, after_event_id: history.cursor };
-        const { items, next_after_event_id } = await get('/v1/orgs/{org_id}/events', { org_id }, query, signal);
+        const { items, next_after_event_id, cut_short } = await get(
+          '/v1/orgs/{org_id}/events',
+          { org_id },
+          query,
+          signal,
+        );
         history = {
           newestFirst: [...items.reverse(), ...history.newestFirst].slice(0, MAX_EVENTS),
           cursor: Math.max(history.cursor, next_after_event_id),
-          complete: items.length < limit,
+          complete: items.length < limit && !cut_short,
         };
         if (history.complete) break;
       }

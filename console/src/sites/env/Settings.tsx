@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { send, useGet, type Schema } from '../../api';
+import { hasOnlyParts, send, useGet, useOrg, type Schema } from '../../api';
 import { capitalize, KeyValues, lines, Notice, Section, type Field, type Fields, type Words } from '../../ui';
 import { ENV, envPath, notInstalled, type EnvProps } from '../context';
 import { JobAction } from '../jobs/JobAction';
@@ -118,7 +118,11 @@ function Group({ env, title, settings, children }: GroupProps) {
 }
 
 function PhpVersion({ env }: EnvProps) {
-  const host = useGet('/v1/orgs/{org_id}/site-hosts/{site_host_id}', { org_id: env.org_id, site_host_id: env.host_id });
+  const host = useGet(
+    '/v1/orgs/{org_id}/site-hosts/{site_host_id}',
+    { org_id: env.org_id, site_host_id: env.host_id },
+    { enabled: !hasOnlyParts(useOrg()) },
+  );
   const php = host.data?.php;
   const chosen = env.settings.php_version;
   const ofHost = php ? `${php.default_version} (the host's default)` : "The host's default";
@@ -134,7 +138,7 @@ function PhpVersion({ env }: EnvProps) {
         php_version: {
           label: 'Version',
           type: 'select',
-          options: [{ value: 'default', label: ofHost }, ...(php?.offered ?? [])],
+          options: [{ value: 'default', label: ofHost }, ...(php?.offered ?? (chosen ? [chosen] : []))],
           initial: chosen ?? 'default',
         },
       }}

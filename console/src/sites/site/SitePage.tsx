@@ -1,5 +1,5 @@
 import { Link, useParams } from 'wouter-preact';
-import { orgHref, useOrg } from '../../api';
+import { hasOnlyParts, orgHref, useOrg } from '../../api';
 import { Button, KeyValues, Loaded, Page, Section, Status, Tag, Time } from '../../ui';
 import { useEnvs, useReleases, type EnvProps } from '../context';
 import { Login } from '../env/Access';
@@ -26,7 +26,7 @@ export default function SitePage() {
             actions={
               <>
                 <Delete env={production} />
-                <Move env={production} />
+                {!hasOnlyParts(org) && <Move env={production} />}
                 <Import env={production} />
                 <CreateEnv production={production} envs={envs} />
               </>

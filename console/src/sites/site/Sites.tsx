@@ -1,5 +1,5 @@
 import { Link } from 'wouter-preact';
-import { orgHref, send, useGet, useOrg } from '../../api';
+import { hasOnlyParts, orgHref, send, useGet, useOrg } from '../../api';
 import { Button, Empty, Loaded, Page, plural, Stat, Table, Time } from '../../ui';
 import { useEnvs, useHosts, useSiteSettings } from '../context';
 import { JobAction } from '../jobs/JobAction';
@@ -14,7 +14,7 @@ export default function Sites() {
   const { data: envs, error } = useEnvs();
   const noHosts = useHosts().data?.every((host) => !host.provisioned_at);
   return (
-    <Page title="Sites" actions={<CreateSite />}>
+    <Page title="Sites" actions={!hasOnlyParts(org) && <CreateSite />}>
       <Cards />
       <Table
         label="Sites"
@@ -61,9 +61,11 @@ function Cards() {
           <Stat label="Queued jobs" value={counts.queued_jobs}>
             {link('/jobs?status=queued', 'Show queued')}
           </Stat>
-          <Stat label="Active hosts" value={counts.active_hosts}>
-            {link('/site-hosts', `of ${plural(counts.hosts, 'host')}`)}
-          </Stat>
+          {!hasOnlyParts(org) && (
+            <Stat label="Active hosts" value={counts.active_hosts}>
+              {link('/site-hosts', `of ${plural(counts.hosts, 'host')}`)}
+            </Stat>
+          )}
           <Stat label="Sites" value={counts.sites}>
             {`${counts.failed_sites} failed`}
           </Stat>

@@ -21,7 +21,8 @@ const LIFETIME = {
 export const SKIP_BACKUP = { label: 'Do not back up the current content first', type: 'checkbox' } as const;
 
 export function domainField(settings: Schema<'SiteSettings'> | undefined) {
-  const preview = settings?.preview_domain;
+  if (!settings) return { label: 'Domain', required: false, hint: 'Optional if the org has a preview domain.' };
+  const preview = settings.preview_domain;
   return {
     label: 'Domain',
     required: !preview,

@@ -36,6 +36,7 @@ final class GrantRules {
             databases.password databases.resize databases.restore databases.upgrade
             deploy_approvals.approve deploy_approvals.create deploy_approvals.get deploy_approvals.list deploy_approvals.override
             deploy_approvals.reject
+            databases.add_standby databases.remove_standby databases.switchover
             deploys.create deploys.get deploys.list
             egress.get egress.set
             endpoints.list
@@ -51,6 +52,7 @@ final class GrantRules {
             plans.create
             port_forwards.create
             processes.list
+            project_statements.csv project_statements.get
             projects.delete projects.delete_cascade projects.plan_deletion projects.update
             restarts.create
             restores.get

@@ -35,7 +35,7 @@ final class GrantMatrix {
     private static final String EMAIL = "guest@example.com";
     private static final List<String> KINDS = List.of("project", "app", "env", "site");
     private static final Set<String> CUSTOM = Set.of(
-            "orgs:read", "projects:read", "apps:read", "envs:read", "sites:read", "deploys:write", "sites:login");
+            "orgs:read", "projects:read", "apps:read", "envs:read", "sites:read", "deploys:write", "sites:login", "billing:read");
 
     private final TestServer server;
     private final Map<String, String> ids;
@@ -57,12 +57,12 @@ final class GrantMatrix {
         assertThat(server.operator().post(org + "/roles", role).status()).isEqualTo(201);
     }
 
-    /** Returns each operation that an admin grant below the org allows, with the kinds that do. Checks that a lesser role allows those of its scopes. */
+    /** Returns each operation that the admin and the custom role allow below the org, with the kinds that do. Checks that a lesser role allows those of its scopes. */
     List<String> rows() {
         Map<String, String> rows = new TreeMap<>();
         for (String kind : KINDS) {
             List<Endpoint> asAdmin = new ArrayList<>();
-            with("admin", id(kind), () -> asAdmin.addAll(allowed(endpoints)));
+            with("admin", id(kind), () -> with("custom", id(kind), () -> asAdmin.addAll(allowed(endpoints))));
             asAdmin.forEach(endpoint -> rows.merge(endpoint.operation(), " " + kind, String::concat));
             Map.of("readonly", PermissionsMatrixTest.scopes("readonly"), "custom", CUSTOM)
                     .forEach((role, scopes) -> with(
