@@ -40,41 +40,6 @@ presented() {
     openssl x509 -noout -serial -ext subjectAltName 2>/dev/null | tr -d '\n'
 }
 
-# A recursive resolver with its own root zone: it follows a delegation as a CA's resolver does, and knows no other name server.
-start_resolver() {
-  services_certificate
-  use_name_server
-  cat >"$zone" <<ZONE
-\$TTL 1
-. SOA root.example.test. root.example.test. 1 60 60 60 1
-. NS root.example.test.
-acme.example.test. AAAA fd99::5
-*.$domain. A 192.0.2.2
-*.$domain. A 192.0.2.3
-*.$domain. AAAA fd99::2
-*.$domain. AAAA fd99::3
-ZONE
-  cat >"$home/services/unbound.conf" <<CONF
-server:
-  interface: fd99::5
-  access-control: fd99::/64 allow
-  username: ""
-  chroot: ""
-  pidfile: ""
-  use-syslog: no
-  module-config: iterator
-  use-caps-for-id: yes
-  local-zone: test. nodefault
-auth-zone:
-  name: .
-  zonefile: $zone
-  for-downstream: no
-  fallback-enabled: no
-CONF
-  start_service dns unbound -d -c "$home/services/unbound.conf"
-  expect_within 30 on 1 getent ahostsv6 acme.example.test >/dev/null
-}
-
 step_up() {
   samples/images/build.sh chat >"$home/images.log" 2>&1 &
   local images=$! app

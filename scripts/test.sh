@@ -160,6 +160,13 @@ stage_sleep() {
   e2e/sleep.sh
 }
 
+stage_previews() {
+  need_packages images browser previews
+  command -v micromamba >/dev/null || die "this stage needs micromamba, which installs PostgreSQL 17"
+  build_all
+  e2e/previews.sh
+}
+
 stage_stacks() {
   need_packages stock compose
   build_all

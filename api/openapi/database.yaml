@@ -235,6 +235,7 @@ components:
         time: { $ref: "#/components/schemas/Time" }
         upgrade: { type: boolean, description: Whether it is a dump of the source in a newer major version. }
         drill: { type: boolean, description: "Whether the copy is a restore drill, which is deleted automatically." }
+        temporary: { type: boolean, description: "Whether the copy belongs to a preview, and so has no backups." }
       required: [database_id, time, drill]
     DatabaseRun:
       type: object

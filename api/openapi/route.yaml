@@ -144,6 +144,7 @@ components:
         password_protected: { type: boolean }
         redirect_to: { type: string }
         maintenance: { type: string }
+        noindex: { type: boolean }
     RouteVerification:
       type: object
       description: The DNS record that proves control of the hostname. Present until the record is found.
@@ -206,6 +207,7 @@ components:
         password_sha256: { type: string, pattern: "^([0-9a-f]{64})?$", description: "The SHA-256 of the password for basic authentication, in hexadecimal. The event log retains it, so the password must have 128 random bits." }
         redirect_to: { type: string, maxLength: 267, description: "An origin, such as https://example.com, to which every request is redirected with its path and query." }
         maintenance: { type: string, maxLength: 500, description: The text of a page that answers every request with status 503. }
+        noindex: { type: boolean, description: Whether responses ask search engines not to index them. }
     EndpointEdge:
       type: object
       properties:

@@ -2,18 +2,20 @@ paths:
   /v1/auth/token:
     post:
       operationId: auth.token
-      summary: Get an access token for a service principal (client credentials grant)
+      summary: Get an access token for a service principal with its secret or the ID token of a CI job
       requestBody:
         required: true
         content:
           application/json:
             schema:
               type: object
-              required: [grant_type, client_id, client_secret]
+              required: [grant_type, client_id]
               properties:
-                grant_type: { const: client_credentials }
+                grant_type: { enum: [client_credentials, "urn:ietf:params:oauth:grant-type:token-exchange"] }
                 client_id: { type: string }
-                client_secret: { type: string }
+                client_secret: { type: string, description: Required for client_credentials. }
+                subject_token: { type: string, description: Required for a token exchange. An ID token whose audience is the client id. }
+                subject_token_type: { enum: ["urn:ietf:params:oauth:token-type:id_token", "urn:ietf:params:oauth:token-type:jwt"] }
                 scopes: { type: [array, "null"], items: { type: string }, description: Defaults to all of the principal's scopes. }
       responses:
         "200":
@@ -26,6 +28,7 @@ paths:
                 properties:
                   access_token: { type: string }
                   token_type: { const: Bearer }
+                  issued_token_type: { const: "urn:ietf:params:oauth:token-type:access_token" }
                   expires_in: { type: integer }
                   expires_at: { $ref: "#/components/schemas/Time" }
                   scopes: { type: array, items: { type: string } }
@@ -58,6 +61,7 @@ paths:
                 name: { type: string, minLength: 1, maxLength: 64 }
                 scopes: { type: array, minItems: 1, items: { type: string } }
                 resource: { type: [string, "null"], description: "The id of the org, project, app or environment that the principal is bound to." }
+                without_secret: { type: boolean, description: "Creates no client secret, for a principal that only trust rules give access to." }
       responses:
         "201": { $ref: "#/components/responses/ServicePrincipalSecret" }
         "200": { $ref: "#/components/responses/ServicePrincipalSecret" }
@@ -130,7 +134,7 @@ components:
               resource:
                 oneOf: [{ $ref: "#/components/schemas/ServicePrincipal" }, { type: "null" }]
               receipt: { $ref: "#/components/schemas/Receipt" }
-              secret: { type: [string, "null"], description: Null in an idempotent replay. }
+              secret: { type: [string, "null"], description: Null in an idempotent replay and for without_secret. }
   schemas:
     ServicePrincipal:
       type: object

@@ -72,3 +72,37 @@ start_pebble() {
   start_service pebble env PEBBLE_VA_NOSLEEP=1 PEBBLE_AUTHZREUSE=0 pebble -config "$dir/pebble.json" -dnsserver "$(name_server)"
   expect_within 30 on 1 curl -sf --max-time 5 --cacert "$dir/ca.pem" https://acme.example.test:15000/roots/0 -o "$dir/pebble-root.pem"
 }
+
+# A recursive resolver with its own root zone: it follows a delegation as a CA's resolver does, and knows no other name server.
+# Writes the file $zone, in which the names below $domain point to the edges.
+start_resolver() {
+  local n
+  services_certificate
+  use_name_server
+  cat >"$zone" <<ZONE
+\$TTL 1
+. SOA root.example.test. root.example.test. 1 60 60 60 1
+. NS root.example.test.
+acme.example.test. AAAA fd99::$services_host
+ZONE
+  for n in "${edges[@]}"; do printf '%s\n' "*.$domain. A 192.0.2.$n" "*.$domain. AAAA fd99::$n"; done >>"$zone"
+  cat >"$home/services/unbound.conf" <<CONF
+server:
+  interface: fd99::$services_host
+  access-control: fd99::/64 allow
+  username: ""
+  chroot: ""
+  pidfile: ""
+  use-syslog: no
+  module-config: iterator
+  use-caps-for-id: yes
+  local-zone: test. nodefault
+auth-zone:
+  name: .
+  zonefile: $zone
+  for-downstream: no
+  fallback-enabled: no
+CONF
+  start_service dns unbound -d -c "$home/services/unbound.conf"
+  expect_within 30 on 1 getent ahostsv6 acme.example.test >/dev/null
+}

@@ -55,11 +55,11 @@ export function useDeploys(context: EnvContext) {
 }
 
 /** Reads the app's latest releases, newest first. */
-export function useReleases({ org, app }: EnvContext) {
+export function useReleases({ org, app, env }: EnvContext) {
   return useList(
     '/v1/orgs/{org_id}/apps/{app_id}/releases',
     { org_id: org.org_id, app_id: app.id },
-    { query: { order: 'desc' }, max: MAX_RELEASES },
+    { query: { order: 'desc', env_id: env.id }, max: MAX_RELEASES },
   );
 }
 

@@ -2,6 +2,7 @@ import { send, useList, useOrg, type Schema } from '../../api';
 import { Action, Copyable, Empty, Page, Table, Time } from '../../ui';
 import { OneTimeSecret } from '../OneTimeSecret';
 import { scopeFlags, Scopes, useResources, useScopes } from './grants';
+import { TrustRules } from './TrustRules';
 
 type Principal = Schema<'ServicePrincipal'>;
 
@@ -94,6 +95,7 @@ export default function Principals() {
           </Empty>
         }
       />
+      <TrustRules />
     </Page>
   );
 }

@@ -9,6 +9,7 @@ import { RollBack } from '../deploy/PlanButton';
 import { Release, Releases } from '../deploy/Releases';
 import { Routes } from '../network/Routes';
 import { Address, EnvStatus } from '../parts';
+import { Previews } from '../preview/Previews';
 import { Secrets } from '../secrets/Secrets';
 import { EnvVolumes } from '../storage/Volumes';
 import { Task } from '../tasks/Task';
@@ -38,6 +39,7 @@ const TABS: Tab[] = [
   { path: 'secrets', label: 'Secrets', page: Secrets },
   { path: 'volumes', label: 'Volumes', page: EnvVolumes },
   { path: 'tasks', label: 'Tasks', page: Tasks, detail: Task },
+  { path: 'previews', label: 'Previews', page: Previews },
   { path: 'settings', label: 'Settings', page: Settings },
 ];
 

@@ -76,6 +76,7 @@ function Options(options: Schema<'RouteOptions'>) {
     options.redirect_to && `redirects to ${options.redirect_to}`,
     options.strip_prefix && 'prefix removed',
     options.sticky && 'sticky',
+    options.noindex && 'noindex',
     options.compress && 'gzip',
     options.http2 && 'HTTP/2',
     options.max_body_bytes && `bodies up to ${formatBytes(options.max_body_bytes)}`,

@@ -1,6 +1,6 @@
 import { OneTimeSecret } from '../../account/OneTimeSecret';
-import { envFlags, send, type Schema } from '../../api';
-import { Action } from '../../ui';
+import { envFlags, send, type Requirement, type Schema } from '../../api';
+import { Action, type Words } from '../../ui';
 import { guarded, type EnvProps } from '../context';
 
 interface Props extends EnvProps {
@@ -44,27 +44,46 @@ export function Maintenance({ context, route }: Props) {
 }
 
 export function Password({ context, route }: Props) {
-  const shared = { small: true, needs: guarded(context) };
-  const command = (flag: string) => ['vt', 'routes', 'update', route.id, flag, envFlags(context)];
-  return route.options?.password_protected ? (
+  return (
+    <PasswordAction
+      subject={route.url ?? ''}
+      isSet={Boolean(route.options?.password_protected)}
+      needs={guarded(context)}
+      command={(flag) => ['vt', 'routes', 'update', route.id, flag, envFlags(context)]}
+      save={(password_sha256, key) => change(route, { password_sha256 }, key)}
+    />
+  );
+}
+
+interface PasswordProps {
+  subject: string;
+  isSet: boolean;
+  needs: Requirement;
+  command: (flag: string) => Words;
+  save: (hash: string, key?: string) => Promise<{ receipt: Schema<'Receipt'> }>;
+}
+
+export function PasswordAction({ subject, isSet, needs, command, save }: PasswordProps) {
+  const shared = { small: true, needs };
+  return isSet ? (
     <Action
       {...shared}
       label="Remove password"
-      description={`Everyone can then open ${route.url ?? ''}.`}
+      description={`Everyone can then open ${subject}.`}
       command={() => command('--no-password')}
-      run={(_, key) => change(route, { password_sha256: '' }, key)}
+      run={(_, key) => save('', key)}
     />
   ) : (
     <Action
       {...shared}
       label="Add password"
-      description={`Visitors of ${route.url ?? ''} then need a random password, which is shown once.`}
+      description={`Visitors of ${subject} then need a random password, which is shown once.`}
       command={() => command('--new-password')}
       run={async () => {
         // Each attempt has another password, so it cannot repeat the idempotency key.
         const password = hex(crypto.getRandomValues(new Uint8Array(PASSWORD_BYTES)));
         const hash = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(password));
-        return { ...(await change(route, { password_sha256: hex(new Uint8Array(hash)) })), password };
+        return { ...(await save(hex(new Uint8Array(hash)))), password };
       }}
       result={({ password }) => (
         <OneTimeSecret name="password" secret={password}>

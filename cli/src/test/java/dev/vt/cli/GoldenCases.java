@@ -43,6 +43,7 @@ abstract class GoldenCases {
                 new BillingGoldens(),
                 new VolumeGoldens(),
                 new PostgresGoldens(),
+                new PreviewGoldens(),
                 new VmGoldens(),
                 new DiskGoldens(),
                 new SiteGoldens(),

@@ -202,6 +202,21 @@ class LoginTest {
     }
 
     @Test
+    void theTokenOfACiJobIsNotLeftForTheNextJob() {
+        api.on("POST /v1/auth/token", """
+        {"access_token":"vt_at_canary","token_type":"Bearer","expires_in":900,"expires_at":"2030-01-02T03:19:05Z","scopes":[]}""");
+
+        Invocation first =
+                vt(Map.of("VT_CLIENT_ID", "cid_1", "VT_ID_TOKEN", "canary"), Instant.parse(NOW), "auth", "status");
+        Invocation next = vt(Map.of("VT_CLIENT_ID", "cid_1"), Instant.parse(NOW), "auth", "status");
+
+        assertThat(first.exit()).as(first.err()).isZero();
+        assertThat(next.err()).contains("id-token: write");
+        assertThat(api.calls()).containsExactly("POST /v1/auth/token", "GET /v1/auth/whoami");
+        assertThat(store()).doesNotExist();
+    }
+
+    @Test
     void theTokenVariableTakesPrecedence() {
         vt(Map.of("VT_TOKEN", "vt_pat_canary", "VT_CLIENT_ID", "cid_1"), Instant.parse(NOW), "auth", "status");
 

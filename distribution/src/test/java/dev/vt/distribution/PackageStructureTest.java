@@ -39,6 +39,7 @@ class PackageStructureTest {
             "network",
             "deploy",
             "postgres",
+            "previews",
             "sites",
             "billing",
             "alerts",

@@ -102,6 +102,13 @@ class HttpOptionsTest {
     }
 
     @Test
+void noindexAddsTheHeaderForSearchEngines() throws Exception {
+serve(Map.of("noindex", true), first.port());
+
+assertThat(fixture.get("/").header("X-Robots-Tag")).containsExactly("noindex");
+}
+
+@Test
     void theMaintenanceTextStaysText() throws Exception {
         serve(Map.of("maintenance", "Back <b>soon</b> & 100% well"), first.port());
 

@@ -188,7 +188,8 @@ public record EdgeTable(
             @Nullable List<String> allow,
             @Nullable String passwordSha256,
             @Nullable String redirectTo,
-            @Nullable String maintenance) {}
+            @Nullable String maintenance,
+            @Nullable Boolean noindex) {}
 
     /**
      * An instance that receives a route's traffic.

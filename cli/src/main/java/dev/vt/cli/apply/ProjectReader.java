@@ -1,12 +1,14 @@
 package dev.vt.cli.apply;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
 import dev.vt.cli.network.EgressRule;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.Manifest;
+import dev.vt.manifest.PreviewManifest;
 import dev.vt.manifest.ProjectFile;
 import java.util.Comparator;
 import java.util.List;
@@ -123,7 +125,35 @@ public final class ProjectReader {
         return list(ApiClient.path(session.target().orgPath() + "/apps", "project_id", projectId), "apps", Named.class);
     }
 
+    /** Leaves out previews and their template, which only {@code vt preview} manages. */
     public List<Env> envs(String appId) {
+        List<Env> all = allEnvs(appId);
+        List<String> previews = all.stream().anyMatch(env -> env.name().equals(PreviewManifest.TEMPLATE))
+                ? previewEnvIds(appId)
+                : List.of();
+        return all.stream().filter(env -> !previews.contains(env.id())).toList();
+    }
+
+    private List<String> previewEnvIds(String appId) {
+        record InEnv(String envId) {}
+        try {
+            InEnv policy = session.api()
+                    .get(path("apps", appId) + "/preview-policy", "reading the preview policy")
+                    .as(InEnv.class);
+            return Stream.concat(
+                            Stream.of(policy),
+                            list(path("apps", appId) + "/previews", "previews", InEnv.class).stream())
+                    .map(InEnv::envId)
+                    .toList();
+        } catch (CliException e) {
+            if (e.error().code().equals("not_found")) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    private List<Env> allEnvs(String appId) {
         return session.api().list(path("apps", appId) + "/envs", "listing environments").stream()
                 .map(item -> {
                     EnvItem env = item.as(EnvItem.class);

@@ -54,6 +54,7 @@ public final class Labels {
         switch (id.substring(0, id.indexOf('_'))) {
             case "node" -> list("/v1/nodes", Labels::nameOf);
             case "vm" -> list("/v1/vms", Labels::nameOf);
+            case "pg" -> list(target.orgPath() + "/databases", Labels::nameOf);
             case "vol" -> list(target.orgPath() + "/volumes", Labels::nameOf);
             case "org" -> list("/v1/orgs", Labels::nameOf);
             case "prj" -> list(target.orgPath() + "/projects", Labels::nameOf);

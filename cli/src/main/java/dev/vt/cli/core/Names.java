@@ -26,6 +26,8 @@ public final class Names {
             case "hostname-reservation" -> "routes reservations";
             case "exec-session" -> "instances sessions";
             case "database" -> "postgres";
+            case "preview" -> "preview";
+            case "trust-rule" -> "orgs trust-rules";
             case "job" -> "sites jobs";
 case "sso-provider", "sso-identity" -> "users " + plural(type);
 case "group-mapping" -> "orgs group-mappings";

@@ -26,6 +26,7 @@ public final class Session {
 
     private final Shell shell;
     private final Globals globals;
+    private final CiSignIn ci = new CiSignIn(this);
     private @Nullable Settings settings;
     private @Nullable ApiClient api;
     private @Nullable Servers servers;
@@ -125,7 +126,7 @@ public final class Session {
 
     /** Returns the token for the server, refreshed if necessary; empty if the user is not signed in. */
     public Optional<String> token() {
-        return new SignIn(this, server()).token();
+        return ci.applies() ? Optional.of(ci.token()) : new SignIn(this, server()).token();
     }
 
     /** Returns the authenticated API client. */
@@ -134,7 +135,7 @@ public final class Session {
             String server = server();
             String token = token().orElseThrow(() -> new CliException(CliError.of(
                     "auth", 3, "not_logged_in", "not signed in to " + server, "vt auth login --server " + server)));
-            ApiClient client = client(token).beforeEachChange(this::announce);
+            ApiClient client = connect(ci.applies() ? ci::token : () -> token).beforeEachChange(this::announce);
             api = limit == null ? client : client.once();
         }
         return api;
@@ -147,6 +148,10 @@ public final class Session {
 
     /** Returns a client that sends the given token, if any. */
     public ApiClient client(@Nullable String token) {
+        return connect(() -> token);
+    }
+
+    private ApiClient connect(ApiClient.TokenSource token) {
         return new ApiClient(new ApiClient.Connection(
                 servers(), token, timeout(), trust(), globals.debug ? shell.err() : null, shell.interrupts()));
     }

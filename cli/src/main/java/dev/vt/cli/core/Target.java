@@ -129,8 +129,16 @@ public final class Target {
                 () -> orgPath() + "/apps");
     }
 
+    public String appId() {
+        return app().str("id");
+    }
+
+    public String appPath() {
+        return orgPath() + "/apps/" + appId();
+    }
+
     public Doc env() {
-        return resolve("env", () -> orgPath() + "/apps/" + app().str("id") + "/envs", () -> orgPath() + "/envs");
+        return resolve("env", () -> appPath() + "/envs", () -> orgPath() + "/envs");
     }
 
     public String envPath() {

@@ -53,17 +53,23 @@ public final class ApiClient {
      * The connection settings of a client.
      *
      * @param servers the server URLs
-     * @param token the bearer token; null for public endpoints only
      * @param timeout the read timeout of a request
      * @param debug receives one line per request, without headers or bodies
      */
     public record Connection(
             Servers servers,
-            @Nullable String token,
+            TokenSource token,
             Duration timeout,
             @Nullable SSLContext tls,
             @Nullable PrintStream debug,
             Interrupts interrupts) {}
+
+    /** Supplies the bearer token of each request, or null for public endpoints only. */
+    @FunctionalInterface
+    public interface TokenSource {
+        @Nullable
+        String get();
+    }
 
     public ApiClient(Connection connection) {
         this(connection, TRIES, () -> {});
@@ -91,7 +97,7 @@ public final class ApiClient {
     }
 
     public @Nullable String token() {
-        return connection.token();
+        return connection.token().get();
     }
 
     public @Nullable SSLContext tls() {
@@ -321,7 +327,7 @@ public final class ApiClient {
             throws IOException {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Accept", accept + ", application/problem+json");
-        String token = connection.token();
+        String token = connection.token().get();
         if (token != null) {
             headers.put("Authorization", "Bearer " + token);
         }

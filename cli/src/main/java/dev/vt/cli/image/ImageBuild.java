@@ -116,10 +116,10 @@ public final class ImageBuild {
     }
 
     /** @return the pushed image's reference; its tag is derived from its digest */
-    public String buildAndPush(Session session, Path directory, BuildSpec settings) throws IOException {
+    public String buildAndPush(Session session, String repositoryName, Path directory, BuildSpec settings)
+            throws IOException {
         Path file = check(session, directory, settings);
-        ImageReference repository =
-                PushTarget.inBuiltIn(session, session.target().app().str("name"));
+        ImageReference repository = PushTarget.inBuiltIn(session, repositoryName);
         try (TempDirectory scratch = new TempDirectory(session)) {
             Programs programs = new Programs(session);
             Builder tool = builder(session, programs);

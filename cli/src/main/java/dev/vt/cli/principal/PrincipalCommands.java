@@ -7,9 +7,12 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.OneTimeSecret;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.resource.DescribeCommand;
+import dev.vt.kernel.ScopePreset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,8 +28,17 @@ final class PrincipalCommands {
         @Parameters(paramLabel = "NAME", description = "Name of the service principal")
         private String name;
 
-        @Option(names = "--scope", paramLabel = "SCOPE", required = true, description = "Scope to grant; repeatable")
-        private List<String> scopes;
+        @Option(names = "--scope", paramLabel = "SCOPE", description = "Scope to grant; repeatable")
+        private List<String> scopes = List.of();
+
+        @Option(
+                names = "--for",
+                paramLabel = "PURPOSE",
+                description = "Grant the scopes for previews or deploys, only on the target app")
+        private @Nullable String purpose;
+
+        @Option(names = "--no-secret", description = "Create no secret; jobs sign in by a trust rule")
+        private boolean noSecret;
 
         @Option(
                 names = "--resource",
@@ -38,9 +50,14 @@ final class PrincipalCommands {
         protected int run(Session session) {
             Map<String, Object> body = new LinkedHashMap<>();
             body.put("name", name);
-            body.put("scopes", scopes);
-            if (resource != null) {
-                body.put("resource", resource);
+            body.put("scopes", allScopes());
+            if (resource != null || purpose != null) {
+                body.put(
+                        "resource",
+                        resource != null ? resource : session.target().appId());
+            }
+            if (noSecret) {
+                body.put("without_secret", true);
             }
             Doc response = session.api()
                     .mutate(
@@ -58,6 +75,21 @@ final class PrincipalCommands {
                     List.of(new Receipt.Next(
                             "describe", "vt orgs service-principals describe " + response.str("resource.id"))));
             return 0;
+        }
+
+        private List<String> allScopes() {
+            if (purpose == null && scopes.isEmpty()) {
+                throw usage("specify --scope or --for");
+            }
+            Set<String> preset = switch (purpose) {
+                case null -> Set.of();
+                case "previews" -> ScopePreset.PREVIEWS.scopes();
+                case "deploys" -> ScopePreset.DEPLOYS.scopes();
+                default -> throw usage("--for must be previews or deploys");
+            };
+            return Stream.concat(scopes.stream(), preset.stream().sorted())
+                    .distinct()
+                    .toList();
         }
     }
 

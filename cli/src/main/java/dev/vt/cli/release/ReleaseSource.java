@@ -44,15 +44,15 @@ public final class ReleaseSource {
         return source;
     }
 
-    /** Selects a manifest and an image, for {@code releases create}. */
-    static ReleaseSource ofManifest(@Nullable String manifest, @Nullable String image) {
+    /** Selects a manifest and an image. */
+    public static ReleaseSource ofManifest(@Nullable String manifest, @Nullable String image) {
         ReleaseSource source = new ReleaseSource();
         source.manifest = manifest;
         source.image = image;
         return source;
     }
 
-    /** Sets the build flags, which only {@code deploy} has. */
+    /** Sets the build flags of a command that has them. */
     public void buildWith(ImageBuild flags) {
         build = flags;
     }
@@ -96,10 +96,17 @@ public final class ReleaseSource {
 
     /** Creates the release and returns the server's whole response, including the receipt. */
     Doc create(Session session, String key) throws IOException {
+        Map<String, Object> content = content(session, session.target().app().str("name"));
+        return session.api().mutate("POST", releases(session), content, key, "creating a release");
+    }
+
+    /** Returns the manifest and the image for a request. If no image is named, builds one and pushes it to the repository. */
+    public Map<String, Object> content(Session session, String repository) throws IOException {
         Optional<String> named = imageRef(session);
-        String ref =
-                named.isPresent() ? named.get() : build.buildAndPush(session, context(session), buildSettings(session));
-        return session.api().mutate("POST", releases(session), manifestBody(session, ref), key, "creating a release");
+        String ref = named.isPresent()
+                ? named.get()
+                : build.buildAndPush(session, repository, context(session), buildSettings(session));
+        return manifestBody(session, ref);
     }
 
     /** @param wanted id or number */

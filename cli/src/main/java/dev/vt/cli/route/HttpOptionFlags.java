@@ -1,24 +1,18 @@
 package dev.vt.cli.route;
 
-import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
-import dev.vt.cli.json.Doc;
-import dev.vt.kernel.Digests;
 import dev.vt.manifest.Sizes;
-import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags for the options of an HTTP route, shared by {@code vt routes create} and {@code update}. */
 final class HttpOptionFlags {
     private static final String OFF = "off";
-    private static final int PASSWORD_BYTES = 16;
 
     @Option(
             names = "--strip-prefix",
@@ -64,13 +58,15 @@ final class HttpOptionFlags {
             description = "Redirect every request to this origin, for example https://example.com, or off")
     private @Nullable String redirectTo;
 
-    @Option(
-            names = "--new-password",
-            description = "Protect the route with a new random password, which is printed only once")
-    private boolean newPassword;
+    @Mixin
+    PasswordFlags password = new PasswordFlags();
 
-    @Option(names = "--no-password", description = "Remove the password")
-    private boolean noPassword;
+    @Option(
+            names = "--noindex",
+            paramLabel = "BOOL",
+            arity = "1",
+            description = "Ask search engines not to index the responses: true or false")
+    private @Nullable Boolean noindex;
 
     @Option(
             names = "--maintenance",
@@ -80,8 +76,6 @@ final class HttpOptionFlags {
 
     @Option(names = "--no-maintenance", description = "Remove the maintenance page")
     private boolean noMaintenance;
-
-    private String password = "";
 
     /** Adds the options that were given, if any, to the body of a request. */
     void addTo(Map<String, Object> body) {
@@ -93,42 +87,15 @@ final class HttpOptionFlags {
         put(options, "max_body_bytes", maxBody == null ? null : bytes(maxBody));
         put(options, "allow", allow.isEmpty() ? null : allow.equals(List.of(OFF)) ? List.of() : allow);
         put(options, "redirect_to", OFF.equals(redirectTo) ? "" : redirectTo);
-        put(
-                options,
-                "password_sha256",
-                switched("--new-password", newPassword ? generatePassword() : null, "--no-password", noPassword));
+        put(options, "password_sha256", password.hash());
+        put(options, "noindex", noindex);
         put(options, "maintenance", switched("--maintenance", maintenance, "--no-maintenance", noMaintenance));
         if (!options.isEmpty()) {
             body.put("options", options);
         }
     }
 
-    /** Returns the response with the new password as its secret, which a receipt in JSON includes. */
-    Doc withPassword(Doc response) {
-        if (password.isEmpty()) {
-            return response;
-        }
-        Map<String, Object> members = new LinkedHashMap<>(response.members());
-        members.put("secret", password);
-        return new Doc(members);
-    }
-
-    void printPassword(Session session) {
-        if (!password.isEmpty() && !session.globals().isJson()) {
-            (session.globals().isIds() ? session.err() : session.out())
-                    .println("password: " + password + " (with any user name; it is not shown again)");
-        }
-    }
-
-    /** Returns its hash. The server never receives the password. */
-    private String generatePassword() {
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        password = HexFormat.of().formatHex(random);
-        return Digests.sha256Hex(password.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private static @Nullable String switched(String onFlag, @Nullable String value, String offFlag, boolean off) {
+    static @Nullable String switched(String onFlag, @Nullable String value, String offFlag, boolean off) {
         if (value != null && off) {
             throw invalid(onFlag + " and " + offFlag + " exclude each other", "use one of them");
         }

@@ -135,14 +135,14 @@ final class RouteCommands {
                     body,
                     "creating a route in " + session.target().label());
             String where = response.at("resource.url").text().orElse((hostname == null ? "" : hostname) + ":" + port);
-            options.printPassword(session);
+            options.password.print(session);
             return RouteWait.finish(
                     session,
                     wait,
                     new Receipt(
                             "created route " + where + " -> " + process + ":" + targetPort,
                             session.target().label(),
-                            options.withPassword(response),
+                            options.password.addTo(response),
                             session.idempotencyKey(),
                             next(session)));
         }
@@ -223,11 +223,11 @@ final class RouteCommands {
             new Receipt(
                             "updated route " + id,
                             session.target().label(),
-                            options.withPassword(response),
+                            options.password.addTo(response),
                             session.idempotencyKey(),
                             List.of(new Receipt.Next("describe", "vt routes describe " + route.str("id"))))
                     .print(session);
-            options.printPassword(session);
+            options.password.print(session);
             return 0;
         }
 

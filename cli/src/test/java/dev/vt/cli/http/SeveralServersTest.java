@@ -91,7 +91,7 @@ class SeveralServersTest {
 
     private static ApiClient client(String servers) {
         return new ApiClient(new ApiClient.Connection(
-                Servers.of(servers), null, Duration.ofSeconds(10), null, null, new Interrupts()));
+                Servers.of(servers), () -> null, Duration.ofSeconds(10), null, null, new Interrupts()));
     }
 
     private String server(String name, int status, String answer) throws IOException {

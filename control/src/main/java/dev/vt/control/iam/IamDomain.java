@@ -39,7 +39,9 @@ import dev.vt.control.iam.orgpolicy.OrgPolicies;
 import dev.vt.control.iam.orgpolicy.OrgPolicyFeature;
 import dev.vt.control.iam.orgpolicy.UserViolations;
 import dev.vt.control.iam.orgpolicy.Violation;
+import dev.vt.control.iam.principal.CiIssuers;
 import dev.vt.control.iam.principal.PrincipalFeature;
+import dev.vt.control.iam.principal.TrustRuleFeature;
 import dev.vt.control.iam.quota.QuotaFeature;
 import dev.vt.control.iam.review.AccessReports;
 import dev.vt.control.iam.review.ReviewFeature;
@@ -86,6 +88,7 @@ public final class IamDomain {
             KeyWrapper keys,
             PasswordHash.Cost passwordCost,
             Supplier<RateLimiter.Limits> limits,
+            Supplier<CiIssuers> ciIssuers,
             CredentialRetention retention,
             boolean tls) {}
 
@@ -180,9 +183,11 @@ IdentityRecheck recheck = new IdentityRecheck(context, providers, identities, ma
                 new GrantFeature(context, grants, users, directory, roles),
                 new ReviewFeature(context, new AccessReports(state, users, grants, directory, lastUses), users),
                 new TokenFeature(mutations, state, tokens, users, orgs, directory, authenticators::required),
-                new PrincipalFeature(
+                new TrustRuleFeature(context, options.ciIssuers()),
+new PrincipalFeature(
                         mutations,
                         state,
+                        options.ciIssuers(),
                         passwords,
                         authWrites,
                         denials,

@@ -11,6 +11,7 @@ import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.network.policy.NetworkPolicies;
 import dev.vt.control.postgres.api.DatabaseFeature;
+import dev.vt.control.postgres.api.TemporaryForks;
 import dev.vt.control.postgres.archive.Archives;
 import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.lifecycle.Services;
@@ -20,10 +21,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Wires the postgres domain. */
-public final class PostgresDomain {
-    private PostgresDomain() {}
-
-    public static List<Feature> features(
+public record PostgresDomain(List<Feature> features, TemporaryForks forks) {
+    public static PostgresDomain of(
             ClusterDomain cluster,
             AppsDomain apps,
             ComputeDomain compute,
@@ -47,7 +46,8 @@ public final class PostgresDomain {
                 compute.placement.statuses(),
                 compute.commands,
                 storage.volumes);
-        return List.of(
+        List<Feature> features = List.of(
                 new DatabaseFeature(services, new NetworkPolicies(context.state()), new Deploys(context.state())));
+        return new PostgresDomain(features, new TemporaryForks(services));
     }
 }

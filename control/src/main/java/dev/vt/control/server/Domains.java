@@ -7,6 +7,7 @@ import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.billing.BillingDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.config.section.BackupSection;
+import dev.vt.control.cluster.config.section.CiSection;
 import dev.vt.control.cluster.continuousbackup.ContinuousBackupFeature;
 import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.membership.ClusterCondition;
@@ -30,9 +31,11 @@ import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.iam.IamDomain;
 import dev.vt.control.iam.auth.RateLimiter;
+import dev.vt.control.iam.principal.CiIssuers;
 import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.postgres.PostgresDomain;
 import dev.vt.control.postgres.database.Databases;
+import dev.vt.control.previews.PreviewsDomain;
 import dev.vt.control.server.browsercli.BrowserCliFeature;
 import dev.vt.control.server.overview.OverviewFeature;
 import dev.vt.control.server.overview.ProblemScanner;
@@ -118,6 +121,7 @@ final class Domains {
                         options.keys(),
                         options.passwordCost(),
                         fixedLimits == null ? cluster::rateLimits : () -> fixedLimits,
+                        this::ciIssuers,
                         cluster::retainCredentialUntil,
                         !options.plainHttp()));
         this.fleet = new FleetDomain(cluster, group);
@@ -214,8 +218,10 @@ all.add(iam.policyFeature(DeployDomain.policy(apps)));
         all.addAll(network.features(options.dns(), options.plainHttp()));
         DeployFeature deploys = DeployDomain.deploys(cluster, apps, compute, storage, network);
         all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, deploys)));
+        PostgresDomain postgres = PostgresDomain.of(cluster, apps, compute, storage, deploys, options.dataDir());
+        all.addAll(pausedDuringRecovery(postgres.features()));
         all.addAll(pausedDuringRecovery(
-                PostgresDomain.features(cluster, apps, compute, storage, deploys, options.dataDir())));
+                PreviewsDomain.features(cluster, apps, network.routes, storage.volumes, deploys, postgres.forks())));
         all.addAll(sites.features());
         all.add(new BackupPolicyFeature(cluster.context.mutations(), backups, iam.directory));
         all.addAll(pausedDuringRecovery(
@@ -295,6 +301,11 @@ all.add(iam.policyFeature(DeployDomain.policy(apps)));
         return Stream.concat(
                         controlPlaneProblems(running), all.stream().flatMap(feature -> feature.overview().stream()))
                 .toList();
+    }
+
+    private CiIssuers ciIssuers() {
+        CiSection ci = cluster.committedConfig().ci();
+        return new CiIssuers(ci.issuers(), ci.trustedCa());
     }
 
     private ProblemScan scanProblems() {

@@ -50,6 +50,7 @@ final class Exchange {
     private @Nullable OutboundRequest request;
     private @Nullable BackendDialer dialer;
     private @Nullable Affinity affinity;
+    private boolean noindex;
     private @Nullable Compression compression;
 
     private @Nullable BackendConnection backend;
@@ -116,6 +117,7 @@ final class Exchange {
             // gRPC servers require it.
             head.headers().add(HttpHeaderNames.TE, HttpHeaderValues.TRAILERS);
         }
+        noindex = options.noindex();
         affinity = options.sticky() ? new Affinity(found, head.headers(), visitor) : null;
         dialer = new BackendDialer(loop, this, found);
         dialer.dial(
@@ -225,6 +227,9 @@ final class Exchange {
         backendKeepsAlive = HttpUtil.isKeepAlive(response);
         HopByHop.remove(response.headers());
         response.setProtocolVersion(HttpVersion.HTTP_1_1);
+        if (noindex) {
+            response.headers().set("x-robots-tag", "noindex");
+        }
         if (affinity != null && (switches || status >= 200)) {
             affinity.remember(record.backend, response.headers());
         }

@@ -18,9 +18,10 @@ public record HttpOptions(
         AddressList allow,
         String passwordSha256,
         String redirectTo,
-        String maintenance) {
+        String maintenance,
+        boolean noindex) {
     private static final HttpOptions NONE =
-            new HttpOptions(false, false, false, false, Long.MAX_VALUE, AddressList.EMPTY, "", "", "");
+            new HttpOptions(false, false, false, false, Long.MAX_VALUE, AddressList.EMPTY, "", "", "", false);
 
     static HttpOptions compile(String routeId, EdgeTable.@Nullable HttpOptions source) {
         if (source == null) {
@@ -35,6 +36,7 @@ public record HttpOptions(
                 AddressList.parse("the allow list of route " + routeId, source.allow()),
                 Objects.requireNonNullElse(source.passwordSha256(), ""),
                 Objects.requireNonNullElse(source.redirectTo(), ""),
-                Objects.requireNonNullElse(source.maintenance(), ""));
+                Objects.requireNonNullElse(source.maintenance(), ""),
+                Boolean.TRUE.equals(source.noindex()));
     }
 }

@@ -32,12 +32,17 @@ public List<Env> inOrg(String orgId) { return select("deleted_at IS NULL AND org
 
     /** Adds a protected environment to the draft that creates its app, and returns its id. */
     public static String createProtected(Draft draft, Owner app, String name) {
+        return requireNonNull(create(draft, app, name, true).envId());
+    }
+
+    /** Adds an environment to a draft, and returns its owner ids. The caller requires that the app exists. */
+    public static Owner create(Draft draft, Owner app, String name, boolean guarded) {
         Edit<EnvEvent> edit = Env.TYPE
                 .add(draft, EnvEvent.CODEC, app, name)
                 .require(Quotas.one(requireNonNull(app.orgId()), Dimension.MAX_ENVS))
                 .claimName();
-        edit.create(new EnvEvent.Created(name, true));
-        return edit.key().id();
+        edit.create(new EnvEvent.Created(name, guarded));
+        return edit.owner();
     }
 
     public static void delete(Draft draft, Env env) {

@@ -1,5 +1,7 @@
 package dev.vt.control.apps.registry;
 
+import dev.vt.kernel.PreviewRepository;
+import dev.vt.control.server.recovery.BackupOptions.Action;
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.iam.org.Orgs;
@@ -94,7 +96,7 @@ final class PlatformRegistryAuth implements RegistryAuth {
         @Override
         public boolean allows(String repository, Action action) {
             String orgId = orgByName.get(repository.substring(0, Math.max(0, repository.indexOf('/'))));
-            String scope = switch (action) {
+            String scope = action != Action.DELETE && PreviewRepository.matches(repository) ? "previews:write" : switch (action) {
                 case PULL -> "releases:read";
                 case PUSH, DELETE -> "releases:write";
             };

@@ -46,19 +46,21 @@ final class ReleaseHandlers {
         Access read = Access.org("releases:read");
         Access write = Access.org("releases:write");
         return List.of(
-                Endpoint.list("releases.list", PATH, read, Set.of(), this::list),
+                Endpoint.list("releases.list", PATH, read, Set.of("env_id"), this::list),
                 Endpoint.post("releases.create", PATH, write, this::create),
                 Endpoint.get("releases.get", ITEM, read, this::get),
                 Endpoint.get("releases.diff", ITEM + "/diff", read, this::diff).withParameters(Set.of("to")));
     }
 
+    /** The releases of a preview are listed only if {@code env_id} names its environment. */
     private Reply list(Call call) {
         App app = apps.require(call.org(), call.pathParameter("app_id"));
-        return state.read(handle -> ListQuery.of("releases")
-                .sharedByEnvs()
-                .in(call.org())
-                .equal("app_id", app.id())
-                .page(call, handle, (row, context) -> Release.summary(row)));
+        return state.read(
+                handle -> ListQuery.of("(SELECT * FROM releases WHERE env_id IS NULL OR env_id = :env) releases")
+                        .bind("env", call.parameter("env_id").orElse("")).sharedByEnvs()
+                        .in(call.org())
+                        .equal("app_id", app.id())
+                        .page(call, handle, (row, context) -> Release.summary(row)));
     }
 
     private Reply get(Call call) {

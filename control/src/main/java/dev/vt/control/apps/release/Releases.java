@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.framework.http.Location;
+import dev.vt.control.apps.env.Envs;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.AggregateRow;
@@ -16,6 +17,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.Manifest;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,9 +27,9 @@ import org.jdbi.v3.core.Handle;
 public final class Releases {
     /** One row for each image of each release. */
     private static final String IMAGES = """
-            (SELECT id, org_id, app_id, number, image_ref, image_digest, resolved_digests::jsonb FROM releases
+            (SELECT id, org_id, app_id, env_id, number, image_ref, image_digest, resolved_digests::jsonb FROM releases
              UNION ALL
-             SELECT id, org_id, app_id, number, p.value ->> 'image_ref', p.value ->> 'image_digest', p.value -> 'resolved_digests'
+             SELECT id, org_id, app_id, env_id, number, p.value ->> 'image_ref', p.value ->> 'image_digest', p.value -> 'resolved_digests'
              FROM releases, jsonb_each(process_images::jsonb) p) images""";
 
     private final StateReader state;
@@ -100,7 +102,7 @@ public final class Releases {
      * An image of a release.
      *
      * @param digests the digest that the reference resolved to, and those of its platforms
-     * @param recent whether the release is among the newest of an existing app
+     * @param recent whether the release is among the newest of an existing app or preview
      */
     public record ImageUse(String releaseId, String orgId, String imageRef, List<String> digests, boolean recent) {}
 
@@ -109,9 +111,10 @@ public final class Releases {
         return handle.createQuery("""
                         SELECT id, org_id, image_ref,
                           image_digest || ARRAY(SELECT d.value ->> 'digest' FROM jsonb_array_elements(resolved_digests) d) AS digests,
-                          app_id <> ALL(:deleted) AND dense_rank() OVER (PARTITION BY app_id ORDER BY number DESC) <= :count AS recent
+                          coalesce(env_id, app_id) <> ALL(:deleted)
+                          AND dense_rank() OVER (PARTITION BY app_id, env_id ORDER BY number DESC) <= :count AS recent
                         FROM\s""" + IMAGES)
-                .bindArray("deleted", String.class, Apps.deletedIds(handle))
+                .bindArray("deleted", String.class, deletedOwners(handle))
                 .bind("count", recentPerApp)
                 .map((row, context) -> new ImageUse(
                         row.getString("id"),
@@ -122,20 +125,36 @@ public final class Releases {
                 .list();
     }
 
-    /** Returns the index and platform digests of the images that the releases of existing apps use. Scans all releases. */
+    /** Returns the index and platform digests of the images that the releases of existing apps and previews use. Scans all releases. */
     public static Set<String> imageDigests(Handle handle) {
         // Read first, so that a concurrent change can only make the result too large.
-        Set<String> deletedApps = Apps.deletedIds(handle);
-        return handle.createQuery("WITH live AS (SELECT * FROM " + IMAGES + " WHERE app_id <> ALL(:deleted)) " + """
+        Set<String> deleted = deletedOwners(handle);
+        return handle.createQuery("WITH live AS (SELECT * FROM " + IMAGES
+                        + " WHERE coalesce(env_id, app_id) <> ALL(:deleted)) " + """
                         SELECT image_digest FROM live
                         UNION
                         SELECT d.value ->> 'digest' FROM live, jsonb_array_elements(resolved_digests) d""")
-                .bindArray("deleted", String.class, deletedApps)
+                .bindArray("deleted", String.class, deleted)
                 .mapTo(String.class)
                 .set();
     }
 
-    /** Adds a release to the draft, unless the app has one with this content. Returns it as the view will show it. */
+    /** Returns the ids of the deleted apps, and of the deleted environments that own releases. */
+    private static Set<String> deletedOwners(Handle handle) {
+        Set<String> ids = new HashSet<>(Apps.deletedIds(handle));
+        ids.addAll(Envs.deletedAmong(
+                handle,
+                handle.createQuery("SELECT DISTINCT env_id FROM releases WHERE env_id IS NOT NULL")
+                        .mapTo(String.class)
+                        .list()));
+        return ids;
+    }
+
+    /**
+     * Adds a release to the draft, unless the app has one with this content. Returns it as the view will show it.
+     *
+     * @param app with an environment for the release of a preview, which no other environment can run
+     */
     public Release create(Draft draft, Owner app, ReleaseImages images, Manifest manifest) {
         String appId = requireNonNull(app.appId());
         ReleaseCommand.Create command = new ReleaseCommand.Create(images, manifest);
@@ -162,8 +181,8 @@ public final class Releases {
                     .created()
                     .change(new Change("create", "release", id, "v" + facts.nextNumber(), "created", false));
         }
-        AggregateRow row =
-                new AggregateRow(id, app.orgId(), app.projectId(), appId, null, 1, draft.now(), draft.now(), null, 0);
+        AggregateRow row = new AggregateRow(
+                id, app.orgId(), app.projectId(), appId, app.envId(), 1, draft.now(), draft.now(), null, 0);
         return same.orElse(new Release(
                 row,
                 facts.nextNumber(),

@@ -14,7 +14,10 @@ import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBytes;
 import java.security.SecureRandom;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +37,7 @@ public final class SecretWriter {
 
     /** Sets one variable, or removes it if the value is null. */
     public void set(Draft draft, Env env, String key, @Nullable SecretBytes value) {
-        try (SecretBundle before =
-                        secrets.current(env.id()).map(vault::openBundle).orElseGet(SecretBundle::empty);
+        try (SecretBundle before = current(env.id());
                 SecretBundle after = SecretEdit.patched(before, Collections.singletonMap(key, value))) {
             write(
                     draft,
@@ -43,6 +45,22 @@ public final class SecretWriter {
                     after,
                     fingerprint -> new SecretCommand.Write(value == null ? "unset" : "set", fingerprint, after.keys()));
         }
+    }
+
+    /** Sets the variables of another environment, except those named. Further variables of the target remain. */
+    public void copy(Draft draft, String fromEnvId, Env to, Set<String> except) {
+        try (SecretBundle source = current(fromEnvId);
+                SecretBundle before = current(to.id())) {
+            Map<String, @Nullable SecretBytes> values = new HashMap<>(source.values());
+            values.keySet().removeAll(except);
+            try (SecretBundle after = SecretEdit.patched(before, values)) {
+                write(draft, to, after, fingerprint -> new SecretCommand.Write("import", fingerprint, after.keys()));
+            }
+        }
+    }
+
+    private SecretBundle current(String envId) {
+        return secrets.current(envId).map(vault::openBundle).orElseGet(SecretBundle::empty);
     }
 
     public void confirmNone(Draft draft, Env env) {

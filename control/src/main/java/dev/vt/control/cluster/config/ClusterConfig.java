@@ -4,6 +4,7 @@ import dev.vt.control.cluster.config.section.AcmeSection;
 import dev.vt.control.cluster.config.section.AlertsSection;
 import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.config.section.CertificatesSection;
+import dev.vt.control.cluster.config.section.CiSection;
 import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.cluster.config.section.EdgeSection;
 import dev.vt.control.cluster.config.section.HaSection;
@@ -35,6 +36,7 @@ public record ClusterConfig(
         RegistrySection registry,
         CertificatesSection certificates,
         AcmeSection acme,
+        CiSection ci,
         LimitsSection limits,
         PostgresSection postgres,
         SitesSection sites,

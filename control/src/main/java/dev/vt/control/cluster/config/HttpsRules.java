@@ -34,6 +34,11 @@ final class HttpsRules {
                                 && AddressBlock.parse(entry).prefix() > 0),
                 "edge.trusted_proxies",
                 "must be addresses or CIDR blocks of the proxies, such as 192.0.2.0/24, and not the whole internet");
+        check(
+                out,
+                config.ci().trustedCa().isEmpty() || isCertificates(config.ci().trustedCa()),
+                "ci.trusted_ca",
+                "must be the PEM text of certificates, without a key: ci.trusted_ca=\"$(cat ca.pem)\"");
         AcmeSection acme = config.acme();
         check(
                 out,

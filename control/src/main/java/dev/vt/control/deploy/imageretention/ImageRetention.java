@@ -13,6 +13,7 @@ import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.SystemMutations.Outcome;
 import dev.vt.eventlog.SideOperation;
+import dev.vt.kernel.PreviewRepository;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,9 @@ public final class ImageRetention implements Feature, Reconciler {
     private final ClusterDomain cluster;
     private final RegistryContent registry;
 
+    /** Whether the last run saw images of previews, which are freed soon after their instances have stopped. */
+    private boolean previewImages;
+
     public ImageRetention(ClusterDomain cluster, RegistryContent registry) {
         this.cluster = cluster;
         this.registry = registry;
@@ -56,12 +60,12 @@ public final class ImageRetention implements Feature, Reconciler {
 
     @Override
     public Duration period() {
-        return PERIOD;
+        return previewImages ? RetentionPlanner.PREVIEW_GRACE : PERIOD;
     }
 
     @Override
     public boolean wakesOn(String eventType) {
-        return eventType.startsWith("config.");
+        return eventType.startsWith("config.") || eventType.equals("preview.deleted");
     }
 
     @Override
@@ -81,10 +85,19 @@ public final class ImageRetention implements Feature, Reconciler {
         Instant restorableSince = now.minus(BlobUpkeep.GRACE_PERIOD).plus(PERIOD);
         List<Outcome> outcomes = new ArrayList<>();
         int expired = 0;
+        previewImages = false;
         for (String id : ids) {
             Optional<StoredRepository> repository = registry.read(id, restorableSince);
             if (repository.isEmpty()) {
                 log.warn("no image of a repository is freed while one of its indexes is missing repository={}", id);
+                continue;
+            }
+            if (PreviewRepository.matches(repository.get().path())) {
+                RetentionPlanner.Plan plan = RetentionPlanner.planPreviews(repository.get(), uses, now);
+                apply(repository.get(), first(plan.free()), first(plan.restore()))
+                        .ifPresent(outcomes::add);
+                previewImages |= repository.get().manifests().stream()
+                        .anyMatch(manifest -> manifest.state() == StoredRepository.State.STORED);
                 continue;
             }
             RetentionPlanner.Plan plan = RetentionPlanner.plan(repository.get(), uses, now.minus(config.keepPushed()));

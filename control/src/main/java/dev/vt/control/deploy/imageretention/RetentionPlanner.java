@@ -3,6 +3,7 @@ package dev.vt.control.deploy.imageretention;
 import dev.vt.control.apps.registry.StoredRepository;
 import dev.vt.control.apps.registry.StoredRepository.Manifest;
 import dev.vt.control.apps.registry.StoredRepository.State;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,6 +20,11 @@ import java.util.regex.Pattern;
 
 /** Decides which manifests of a repository to free. Pure. */
 final class RetentionPlanner {
+    /** The time for a job to deploy an image that it has pushed again. */
+    static final Duration PREVIEW_GRACE = Duration.ofMinutes(1);
+
+    private static final Duration UNUSED_PREVIEW_GRACE = Duration.ofHours(1);
+
     /** The tag under which cosign, and clients without the referrers API, store what they attach to an image. */
     private static final Pattern ATTACHMENT_TAG = Pattern.compile("sha256-([0-9a-f]{64})(\\.[a-z]+)?");
 
@@ -47,6 +53,24 @@ final class RetentionPlanner {
             }
         }
         newest.ifPresent(manifest -> roots.add(manifest.digest()));
+        return keeping(roots, repository, uses);
+    }
+
+    /** In the repository of an app's previews, a tag retains nothing. */
+    static Plan planPreviews(StoredRepository repository, ImageUses uses, Instant now) {
+        Set<String> roots = new HashSet<>();
+        for (Manifest manifest : repository.manifests()) {
+            Duration grace = isReleased(repository, manifest, uses) ? PREVIEW_GRACE : UNUSED_PREVIEW_GRACE;
+            if (uses.needed().contains(manifest.digest())
+                    || (manifest.state() == State.STORED
+                            && manifest.changedAt().plus(grace).isAfter(now))) {
+                roots.add(manifest.digest());
+            }
+        }
+        return keeping(roots, repository, uses);
+    }
+
+    private static Plan keeping(Set<String> roots, StoredRepository repository, ImageUses uses) {
         Set<String> kept = withParts(repository, roots);
         return new Plan(
                 repository.manifests().stream()

@@ -74,7 +74,7 @@ public final class LaunchFeature implements Feature {
      * Returns a single DNS label, so that one wildcard record covers all apps. The suffix distinguishes equal names in
      * different orgs.
      */
-    static String label(String app, String env, String envId) {
+    public static String label(String app, String env, String envId) {
         String readable = (app + "-" + env).replaceAll("-+", "-");
         String cut =
                 readable.substring(0, Math.min(readable.length(), MAX_READABLE)).replaceFirst("-$", "");

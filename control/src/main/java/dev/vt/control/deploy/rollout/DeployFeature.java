@@ -78,6 +78,11 @@ public ReviewedDeploys reviewed() { return reviewed; }
         writer.remove(draft, env, process);
     }
 
+    /** Like {@link #start}, but the deploy may remove process types and routes, and has no permissions of an admin. */
+    public void replace(Draft draft, Env env, Release release) {
+        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(), null, true, false));
+    }
+
     @Override
     public List<OverviewSource> overview() {
         return overview;

@@ -94,6 +94,12 @@ enum Origin { USER, APPROVAL, SERVER }
     }
 
     private DeployPlan plan(Env env, Release release, Set<String> only, boolean rollback) {
+        if (release.row().envId() instanceof String owner && !owner.equals(env.id())) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.INVALID_ARGUMENT,
+                            "release v" + release.number() + " belongs to a preview, and has its hostname and limits")
+                    .withHint("vt deploy"));
+        }
         registry.requireImages(release);
         return plan(env, release.id(), "v" + release.number(), release.images(), release.manifest(), only, rollback);
     }

@@ -51,6 +51,7 @@ final class GrantRules {
             network_policies.create network_policies.delete network_policies.get network_policies.list
             plans.create
             port_forwards.create
+            preview_policies.get previews.delete previews.get previews.list previews.up
             processes.list
             project_statements.csv project_statements.get
             projects.delete projects.delete_cascade projects.plan_deletion projects.update
@@ -91,7 +92,7 @@ final class GrantRules {
             """;
 
     private static final String FILTERED = """
-            apps.list databases.list events.list events.stream exec_sessions.list jobs.list moves.list projects.list
+            apps.list databases.list events.list events.stream exec_sessions.list jobs.list moves.list preview_policies.list projects.list
             restores.list site_backups.list site_domains.list site_envs.list site_outages.list site_uptime.list
             site_versions.list sites.list sites.overview volumes.list
             """;

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -84,12 +85,18 @@ final class PrincipalDecider {
     }
 
     private static @Nullable Problem refusal(Set<String> scopes, Facts facts) {
+        return excess(scopes, facts.grantable())
+                .orElse(facts.resourceVisible() ? null : Refusals.notFound().problem());
+    }
+
+    static Optional<Problem> excess(Set<String> scopes, Set<String> grantable) {
         Set<String> missing = new TreeSet<>(scopes);
-        missing.removeAll(facts.grantable());
-        if (!missing.isEmpty()) {
-            return Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "you cannot grant scopes that you do not have: " + missing)
-                    .withDetails(Map.of("scopes", List.copyOf(missing)));
-        }
-        return facts.resourceVisible() ? null : Refusals.notFound().problem();
+        missing.removeAll(grantable);
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Problem.of(
+                                ErrorCode.INSUFFICIENT_SCOPE,
+                                "you cannot grant scopes that you do not have: " + missing)
+                        .withDetails(Map.of("scopes", List.copyOf(missing))));
     }
 }

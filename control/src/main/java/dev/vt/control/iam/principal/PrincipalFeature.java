@@ -25,6 +25,7 @@ public final class PrincipalFeature implements Feature {
     public PrincipalFeature(
             Mutations mutations,
             StateReader state,
+            Supplier<CiIssuers> issuers,
             Passwords passwords,
             AuthWrites writes,
             DenyAudits denials,
@@ -35,7 +36,17 @@ public final class PrincipalFeature implements Feature {
             CredentialRetention retention) {
         Principals principals = new Principals(state);
         this.handlers = new PrincipalHandlers(mutations, state, principals, passwords, random);
-        this.mint = new TokenMint(principals, passwords, writes, denials, limiter, limits, clock, random, retention);
+        this.mint = new TokenMint(
+                principals,
+                new IdTokens(new TrustRules(state), issuers, clock),
+                passwords,
+                writes,
+                denials,
+                limiter,
+                limits,
+                clock,
+                random,
+                retention);
     }
 
     @Override

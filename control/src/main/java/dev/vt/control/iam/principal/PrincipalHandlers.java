@@ -1,5 +1,7 @@
 package dev.vt.control.iam.principal;
 
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Caller;
@@ -40,7 +42,8 @@ final class PrincipalHandlers {
     record Create(
             @Nullable String name,
             @Nullable List<String> scopes,
-            @Nullable String resource) {}
+            @Nullable String resource,
+            @Nullable Boolean withoutSecret) {}
 
     /** The request body that rotates the secret. */
     record Rotate(@Nullable Integer overlapSeconds) {}
@@ -109,8 +112,8 @@ final class PrincipalHandlers {
         String name = Objects.requireNonNull(body.name());
         String orgId = call.org().orgId();
         String secret = TokenSecrets.next(TokenSecrets.CLIENT, random);
-        String hash = passwords.hash(secret);
-        return mutations.run(
+        String hash = Boolean.TRUE.equals(body.withoutSecret()) ? null : passwords.hash(secret);
+        Reply reply = mutations.run(
                 call,
                 draft -> {
                     String id = draft.newId("sp");
@@ -128,15 +131,20 @@ final class PrincipalHandlers {
                                     new PrincipalCommand.Create(name, clientId, scopes, body.resource()),
                                     facts(draft, call, body.resource())),
                             event -> Principals.encode(orgId, id, event));
-                    principals.storeSecret(draft, id, clientId, draft.newId("cred"), hash, null);
+                    if (hash != null) {
+                        principals.storeSecret(draft, id, clientId, draft.newId("cred"), hash, null);
+                        draft.secret(secret);
+                    }
                     Audit.allowed(draft, call, "service_principal.create", id);
                     draft.created()
                             .id("service_principal", id)
                             .resource(id)
-                            .secret(secret)
                             .change(Change.create("service_principal", id, name));
                 },
                 reader(call));
+        // The field is required even if there is no secret.
+        ((ObjectNode) ((Reply.Document) reply).body()).putIfAbsent("secret", NullNode.getInstance());
+        return reply;
     }
 
     private static Checks checkScopes(Checks checks, Set<String> scopes) {
@@ -210,6 +218,7 @@ final class PrincipalHandlers {
                     if (changed) {
                         draft.require(new Precondition.ReleaseAll(principal.key()));
                         Principals.deleteSecrets(draft, principal.clientId());
+                        new TrustRules(state).deleteAll(draft, principal);
                     }
                 },
                 id -> Optional.empty());
@@ -239,6 +248,11 @@ final class PrincipalHandlers {
     }
 
     private PrincipalDecider.Facts facts(Draft draft, Call call, @Nullable String resource) {
+        return new PrincipalDecider.Facts(
+                draft.now(), grantable(call), visible(call.caller(), call.org().orgId(), resource));
+    }
+
+    static Set<String> grantable(Call call) {
         Caller caller = call.caller();
         String orgId = call.org().orgId();
         Set<String> grantable = new TreeSet<>(caller.orgScopes().getOrDefault(orgId, Set.of()));
@@ -246,7 +260,7 @@ final class PrincipalHandlers {
             grantable.addAll(Scopes.ofOperators());
         }
         grantable.retainAll(caller.scopes());
-        return new PrincipalDecider.Facts(draft.now(), grantable, visible(caller, orgId, resource));
+        return grantable;
     }
 
     private boolean visible(Caller caller, String orgId, @Nullable String resource) {

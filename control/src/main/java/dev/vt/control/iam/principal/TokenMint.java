@@ -37,18 +37,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code POST /v1/auth/token}, which exchanges a client id and secret for an access token. Rate-limited per
+ * Serves {@code POST /v1/auth/token}, which exchanges a client secret, or the ID token of a CI job, for an access token. Rate-limited per
  * client. Thread-safe.
  */
 final class TokenMint {
     static final Duration LIFE = Duration.ofMinutes(15);
     private static final String ACTION = "auth.token";
+    private static final String EXCHANGE = "urn:ietf:params:oauth:grant-type:token-exchange";
+    private static final String TOKEN_TYPE = "urn:ietf:params:oauth:token-type:";
+    private static final int MAX_ID_TOKEN = 16 << 10;
 
-    /** The request body: an OAuth 2.0 client credentials grant, as JSON. */
+    /** The request body: an OAuth 2.0 client credentials grant or token exchange (RFC 8693), as JSON. */
     record Body(
             @Nullable String grantType,
             @Nullable String clientId,
             @Nullable String clientSecret,
+            @Nullable String subjectToken,
+            @Nullable String subjectTokenType,
             @Nullable List<String> scopes) {
         @Override
         public String toString() {
@@ -57,6 +62,7 @@ final class TokenMint {
     }
 
     private final Principals principals;
+    private final IdTokens idTokens;
     private final Passwords passwords;
     private final AuthWrites writes;
     private final DenyAudits denials;
@@ -68,6 +74,7 @@ final class TokenMint {
 
     TokenMint(
             Principals principals,
+            IdTokens idTokens,
             Passwords passwords,
             AuthWrites writes,
             DenyAudits denials,
@@ -77,6 +84,7 @@ final class TokenMint {
             SecureRandom random,
             CredentialRetention retention) {
         this.principals = principals;
+        this.idTokens = idTokens;
         this.passwords = passwords;
         this.writes = writes;
         this.denials = denials;
@@ -95,14 +103,45 @@ final class TokenMint {
     private Reply mint(Call call) {
         Body body = call.body(Body.class);
         new Checks()
-                .oneOf("/grant_type", body.grantType(), Set.of("client_credentials"))
+                .oneOf("/grant_type", body.grantType(), Set.of("client_credentials", EXCHANGE))
                 .required("/client_id", body.clientId())
-                .required("/client_secret", body.clientSecret())
                 .done();
+        return Reply.ok(
+                EXCHANGE.equals(body.grantType())
+                        ? forIdToken(body, Client.of(call))
+                        : forSecret(body, Client.of(call)));
+    }
+
+    private ObjectNode forIdToken(Body body, Client client) {
+        new Checks()
+                .required("/subject_token", body.subjectToken())
+                .text("/subject_token", body.subjectToken(), MAX_ID_TOKEN)
+                .oneOf(
+                        "/subject_token_type",
+                        body.subjectTokenType(),
+                        Set.of(TOKEN_TYPE + "id_token", TOKEN_TYPE + "jwt"))
+                .done();
+        Optional<Principal> known = principals.byClientId(Objects.requireNonNull(body.clientId()));
+        String job;
+        try {
+            job = idTokens.admit(
+                    known.orElseThrow(IdTokens::unknownClient), Objects.requireNonNull(body.subjectToken()));
+        } catch (ProblemException e) {
+            deny(known, client, e.problem().code());
+            throw e;
+        }
+        Principal principal = known.orElseThrow();
+        // Only admitted jobs are counted: the client id is public, so anyone could use up its limit.
+        limit("j " + principal.id() + " " + job);
+        return issue(principal, scopes(principal, body, client), job, client)
+                .put("issued_token_type", TOKEN_TYPE + "access_token");
+    }
+
+    private ObjectNode forSecret(Body body, Client client) {
+        new Checks().required("/client_secret", body.clientSecret()).done();
         String clientId = Objects.requireNonNull(body.clientId());
-        limit(clientId);
+        limit("m " + clientId);
         Optional<Principal> known = principals.byClientId(clientId);
-        Client client = Client.of(call);
         if (!principals.authenticate(passwords, clientId, Objects.requireNonNull(body.clientSecret()), clock.instant())
                 || known.isEmpty()) {
             deny(known, client, ErrorCode.INVALID_CREDENTIALS);
@@ -110,18 +149,22 @@ final class TokenMint {
                     Problem.of(ErrorCode.INVALID_CREDENTIALS, "the client id or secret is incorrect"));
         }
         Principal principal = known.get();
+        return issue(principal, scopes(principal, body, client), principal.id(), client);
+    }
+
+    private Set<String> scopes(Principal principal, Body body, Client client) {
         Set<String> scopes =
                 body.scopes() == null ? principal.scopes() : new TreeSet<>(Objects.requireNonNull(body.scopes()));
         if (scopes.isEmpty() || !principal.scopes().containsAll(scopes)) {
-            deny(known, client, ErrorCode.INSUFFICIENT_SCOPE);
+            deny(Optional.of(principal), client, ErrorCode.INSUFFICIENT_SCOPE);
             throw new ProblemException(Problem.of(
                     ErrorCode.INSUFFICIENT_SCOPE, "the service principal does not have all of the requested scopes"));
         }
-        return issue(principal, scopes, client);
+        return scopes;
     }
 
-    private void limit(String clientId) {
-        RateLimiter.Count count = limiter.take("m " + clientId, limits.get().mintsPerPrincipal());
+    private void limit(String key) {
+        RateLimiter.Count count = limiter.take(key, limits.get().mintsPerPrincipal());
         if (!count.allowed()) {
             throw new ProblemException(Problem.of(
                             ErrorCode.RATE_LIMITED,
@@ -130,7 +173,8 @@ final class TokenMint {
         }
     }
 
-    private Reply issue(Principal principal, Set<String> scopes, Client client) {
+    /** @param subject the resource of the audit record */
+    private ObjectNode issue(Principal principal, Set<String> scopes, String subject, Client client) {
         String token = TokenSecrets.next(TokenSecrets.ACCESS, random);
         Instant[] end = new Instant[1];
         writes.run(new Actor("service_principal", principal.id()), draft -> {
@@ -140,7 +184,7 @@ final class TokenMint {
             Audit.allowed(
                     draft,
                     Owner.org(Objects.requireNonNull(principal.row().orgId())),
-                    AuditEntry.allowed(ACTION, principal.id(), scopes, client.address(), client.userAgent()));
+                    AuditEntry.allowed(ACTION, subject, scopes, client.address(), client.userAgent()));
         });
         ObjectNode out = Json.object()
                 .put("access_token", token)
@@ -149,7 +193,7 @@ final class TokenMint {
                 .put("expires_at", end[0].toString());
         ArrayNode list = out.putArray("scopes");
         new TreeSet<>(scopes).forEach(list::add);
-        return Reply.ok(out);
+        return out;
     }
 
     private void deny(Optional<Principal> principal, Client client, ErrorCode code) {

@@ -6,6 +6,7 @@
  * Absent ──Create──► Live ──SetScopes, Rotate──► Live ──Delete──► Gone
  *
  * POST /v1/auth/token {client_id, client_secret} ── Argon2id ─► access token, 15 min, no refresh
+ *                     {client_id, subject_token} ── issuer's keys, trust rules ─► the same (ADR 212)
  * </pre>
  *
  * <p>Invariants: its scopes are a subset of its creator's, and only an operator can grant cluster scopes. Its

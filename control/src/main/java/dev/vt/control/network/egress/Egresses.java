@@ -1,5 +1,9 @@
 package dev.vt.control.network.egress;
 
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.NewEvent;
 import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Map;
@@ -21,5 +25,15 @@ public final class Egresses {
                     .forEach(entry -> out.put(entry.getKey(), entry.getValue()));
         }
         return out;
+    }
+
+    /** Gives an environment the egress rules of another. */
+    public static void copy(Draft draft, StateReader state, String fromEnvId, Env to) {
+        Map<String, Egress> both = state.read(handle -> of(handle, List.of(fromEnvId, to.id())));
+        Egress wanted = both.getOrDefault(fromEnvId, Egress.INTERNET);
+        if (!wanted.equals(both.getOrDefault(to.id(), Egress.INTERNET))) {
+            draft.expect(to.key(), to.row().resourceVersion())
+                    .append(new NewEvent(to.key(), EgressProjection.SET, to.owner(), wanted.json()));
+        }
     }
 }

@@ -30,8 +30,9 @@ public record HttpOptions(
         @OmitEmpty @Size(max = MAX_ALLOWED) List<@Text(max = 49) String> allow,
         @OmitEmpty @Text(max = 64) String passwordSha256,
         @OmitEmpty @Text(max = 267) String redirectTo,
-        @OmitEmpty @Text(max = MAX_MESSAGE) String maintenance) {
-    static final HttpOptions NONE = new HttpOptions(false, false, false, false, 0, List.of(), "", "", "");
+        @OmitEmpty @Text(max = MAX_MESSAGE) String maintenance,
+        @OmitEmpty boolean noindex) {
+    static final HttpOptions NONE = new HttpOptions(false, false, false, false, 0, List.of(), "", "", "", false);
 
     private static final int MAX_ALLOWED = 256;
     private static final int MAX_MESSAGE = 500;
@@ -75,7 +76,10 @@ public record HttpOptions(
             String redirectTo,
 
             @Doc("The text of a page that answers every request with status 503.") @Text(max = MAX_MESSAGE) @Nullable
-            String maintenance) {
+            String maintenance,
+
+            @Doc("Whether responses ask search engines not to index them.") @Nullable
+            Boolean noindex) {
         HttpOptions applyTo(HttpOptions base) {
             return new HttpOptions(
                     Objects.requireNonNullElse(stripPrefix, base.stripPrefix()),
@@ -86,7 +90,8 @@ public record HttpOptions(
                     Objects.requireNonNullElse(allow, base.allow()),
                     Objects.requireNonNullElse(passwordSha256, base.passwordSha256()),
                     Objects.requireNonNullElse(redirectTo, base.redirectTo()),
-                    Objects.requireNonNullElse(maintenance, base.maintenance()));
+                    Objects.requireNonNullElse(maintenance, base.maintenance()),
+                    Objects.requireNonNullElse(noindex, base.noindex()));
         }
     }
 
@@ -102,7 +107,8 @@ public record HttpOptions(
             @OmitEmpty List<String> allow,
             @OmitEmpty boolean passwordProtected,
             @OmitEmpty String redirectTo,
-            @OmitEmpty String maintenance) {}
+            @OmitEmpty String maintenance,
+            @OmitEmpty boolean noindex) {}
 
     Shown shown() {
         return new Shown(
@@ -114,10 +120,11 @@ public record HttpOptions(
                 allow,
                 !passwordSha256.isEmpty(),
                 redirectTo,
-                maintenance);
+                maintenance,
+                noindex);
     }
 
-    /** Returns these options with the password and the maintenance page of others. A manifest cannot express those two. */
+    /** Returns these options with the password, noindex and the maintenance page of others. A manifest cannot express those. */
     HttpOptions withSwitchesOf(HttpOptions others) {
         return new HttpOptions(
                 stripPrefix,
@@ -128,7 +135,13 @@ public record HttpOptions(
                 allow,
                 others.passwordSha256,
                 redirectTo,
-                others.maintenance);
+                others.maintenance,
+                others.noindex);
+    }
+
+    HttpOptions unlisted(String password) {
+        return new HttpOptions(
+                stripPrefix, sticky, compress, http2, maxBodyBytes, allow, password, redirectTo, maintenance, true);
     }
 
     /** Describes the options that a manifest sets, in its terms. */
@@ -168,6 +181,7 @@ public record HttpOptions(
                 allow.isEmpty() ? null : allow,
                 passwordSha256.isEmpty() ? null : passwordSha256,
                 redirectTo.isEmpty() ? null : redirectTo,
-                maintenance.isEmpty() ? null : maintenance);
+                maintenance.isEmpty() ? null : maintenance,
+                noindex ? true : null);
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,11 @@ public final class RoutePlanner {
      *     claim what they release
      */
     public static List<RouteAction> plan(List<Route> managed, List<RouteSpec> wanted) {
+        return plan(managed, wanted, UnaryOperator.identity());
+    }
+
+    /** @param adjust applied last to each wanted route */
+    static List<RouteAction> plan(List<Route> managed, List<RouteSpec> wanted, UnaryOperator<RouteDefinition> adjust) {
         Map<String, Route> old = new LinkedHashMap<>();
         managed.forEach(route -> old.put(identity(route.definition()), route));
         List<RouteAction> changes = new ArrayList<>();
@@ -31,9 +37,9 @@ public final class RoutePlanner {
                 .forEach(definition -> {
                     Route existing = old.remove(identity(definition));
                     if (existing == null) {
-                        creations.add(new RouteAction.Create(definition));
+                        creations.add(new RouteAction.Create(adjust.apply(definition)));
                     } else {
-                        RouteDefinition kept = withApiSettings(existing.definition(), definition);
+                        RouteDefinition kept = adjust.apply(withApiSettings(existing.definition(), definition));
                         if (!kept.equals(existing.definition())) {
                             changes.add(new RouteAction.Update(existing, kept));
                         }
@@ -55,7 +61,7 @@ public final class RoutePlanner {
 
     /**
      * Keeps the settings that a manifest cannot express: TLVs, balancing, the connection limit, terminate_on_delete,
-     * the password and the maintenance page.
+     * the password, noindex and the maintenance page.
      */
     private static RouteDefinition withApiSettings(RouteDefinition old, RouteDefinition wanted) {
         return new RouteDefinition(
@@ -90,8 +96,9 @@ public final class RoutePlanner {
                         Objects.requireNonNullElse(spec.allow(), List.of()),
                         "",
                         "",
-                        ""));
-        HttpOptions redirect = new HttpOptions(false, false, false, false, 0, List.of(), "", route.origin(), "");
+                        "",
+                        false));
+        HttpOptions redirect = new HttpOptions(false, false, false, false, 0, List.of(), "", route.origin(), "", false);
         List<String> others = Objects.requireNonNullElse(spec.redirectFrom(), List.of());
         return Stream.concat(Stream.of(route), others.stream().map(hostname -> definition(spec, hostname, redirect)));
     }

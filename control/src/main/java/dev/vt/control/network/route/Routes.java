@@ -11,6 +11,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Hostname;
 import dev.vt.kernel.Problem;
+import dev.vt.manifest.EffectiveManifest.RouteSpec;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -177,6 +178,23 @@ public final class Routes extends ResourceQueries<Route> {
             }
         }
         writer.finish();
+    }
+
+    /**
+     * Applies the HTTP routes of a manifest ahead of its deploy, hidden from search engines. The deploy retains that option and the password.
+     *
+     * @param passwordSha256 empty for no password
+     */
+    public void applyUnlisted(
+            Draft draft, Env env, List<RouteSpec> wanted, String passwordSha256, String correlationId) {
+        apply(
+                draft,
+                env,
+                RoutePlanner.plan(
+                        managed(env.id()),
+                        wanted,
+                        route -> route.with(route.optionsOrNone().unlisted(passwordSha256))),
+                correlationId);
     }
 
     /** Manifest validation has already checked that the route's target port is declared. */

@@ -49,6 +49,12 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         String variable = requireNonNullElse(body.variable(), DEFAULT_VARIABLE);
         return views.mutate(call, draft -> {
             Database database = views.changeable(call, "attaching");
+            if (database.isTemporary()) {
+                throw DatabaseViews.refusal(
+                        ErrorCode.INVALID_STATE,
+                        "database " + database.name() + " belongs to a preview and is deleted with it",
+                        "vt postgres list");
+            }
             Env env = env(call, draft);
             Optional<Database.Attachment> existing = database.clients().of(env.id());
             if (existing.isPresent() && !existing.get().variable().equals(variable)) {
@@ -72,25 +78,31 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                         "add --replace to overwrite it, or --as NAME to use another one");
             }
             detachOthers(call, draft, database, attachment);
-            try (SecretBytes url = url(database, attachment)) {
-                services.secrets().set(draft, env, variable, url);
-            }
-            boolean opened = policies.allow(
-                            draft, env, services.apps().envs.require(call.org(), database.envId()), Database.PORT)
-                    .isPresent();
-            List<Database.Attachment> all =
-                    new ArrayList<>(database.clients().without(attachment).attachments());
-            all.add(attachment);
-            Edit<DatabaseEvent> edit = Databases.edit(draft, database);
-            if (existing.isEmpty()) {
-                edit.update(new DatabaseEvent.AttachmentsChanged(
-                        new Database.Clients(all, views.isProtected(database) || env.guarded())));
-            }
+            boolean opened = add(draft, database, env, attachment);
             draft.resource(database.id()).id("env", env.id());
             if (opened || content != Content.OWN) {
                 DatabaseViews.audit(draft, call, database.id());
             }
         });
+    }
+
+    /** Returns whether the network policy is new. */
+    boolean add(Draft draft, Database database, Env env, Database.Attachment attachment) {
+        try (SecretBytes url = url(database, attachment)) {
+            services.secrets().set(draft, env, attachment.variable(), url);
+        }
+        boolean opened = policies.allow(
+                        draft, env, services.apps().envs.require(database.org(), database.envId()), Database.PORT)
+                .isPresent();
+        List<Database.Attachment> all =
+                new ArrayList<>(database.clients().without(attachment).attachments());
+        all.add(attachment);
+        Edit<DatabaseEvent> edit = Databases.edit(draft, database);
+        if (database.clients().of(env.id()).isEmpty()) {
+            edit.update(new DatabaseEvent.AttachmentsChanged(
+                    new Database.Clients(all, views.isProtected(database) || env.guarded())));
+        }
+        return opened;
     }
 
     private void detachOthers(Call call, Draft draft, Database database, Database.Attachment attachment) {

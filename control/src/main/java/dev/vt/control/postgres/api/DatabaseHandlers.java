@@ -198,7 +198,7 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                     source.name() + " is already being upgraded",
                     "vt postgres describe " + other.name());
         });
-        Database.Origin origin = new Database.Origin(source.id(), draft.now(), true, false);
+        Database.Origin origin = new Database.Origin(source.id(), draft.now(), true, false, false);
         Creation.copyOf(services, source, name, origin, views.isProtected(source))
                 .with(images)
                 .addTo(draft, services, source.spec().standby());

@@ -27,6 +27,7 @@ record DatabaseOverview(Services services, DatabaseViews views) {
         return services.databases().live().stream()
                 .filter(database -> visible.test(database.owner())
                         && !database.isDrill()
+                        && !database.isTemporary()
                         && database.phase() != Database.Phase.DELETING)
                 .flatMap(database -> problems(
                         subject(database),

@@ -49,20 +49,24 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
         @Override
         public void check(Checks checks) {
             checks.that(
-                            Stream.of(time != null, beforeDeployId != null, current)
-                                            .filter(given -> given)
-                                            .count()
-                                    <= 1,
-                            "/time",
-                            "give at most one of time, before_deploy_id and current")
-                    .that(
-                            scrubSql == null
-                                    || (!scrubSql.isBlank()
-                                            && scrubSql.indexOf(0) < 0
-                                            && scrubSql.getBytes(UTF_8).length <= MAX_SCRUB_BYTES),
-                            "/scrub_sql",
-                            "must be SQL text of at most 64 KiB");
+                    Stream.of(time != null, beforeDeployId != null, current)
+                                    .filter(given -> given)
+                                    .count()
+                            <= 1,
+                    "/time",
+                    "give at most one of time, before_deploy_id and current");
+            checkScrub(checks, scrubSql);
         }
+    }
+
+    static void checkScrub(Checks checks, @Nullable String scrubSql) {
+        checks.that(
+                scrubSql == null
+                        || (!scrubSql.isBlank()
+                                && scrubSql.indexOf(0) < 0
+                                && scrubSql.getBytes(UTF_8).length <= MAX_SCRUB_BYTES),
+                "/scrub_sql",
+                "must be SQL text of at most 64 KiB");
     }
 
     Reply restore(Call call) {
@@ -95,7 +99,7 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
                             services,
                             source,
                             body.name(),
-                            new Database.Origin(source.id(), time, false, false),
+                            new Database.Origin(source.id(), time, false, false, false),
                             guarded)
                     .addTo(draft, services);
             if (body.scrubSql() != null) {
@@ -123,7 +127,13 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
         });
     }
 
-    private RestoreWindow window(Database source) {
+    RestoreWindow window(Database source) {
+        if (source.isTemporary()) {
+            throw DatabaseViews.refusal(
+                    ErrorCode.BACKUP_NOT_USABLE,
+                    "database " + source.name() + " belongs to a preview and has no backups",
+                    "vt postgres port-forward " + source.name());
+        }
         return services.databases()
                 .window(source)
                 .orElseThrow(() -> services.archives().storeFor(source).isEmpty()

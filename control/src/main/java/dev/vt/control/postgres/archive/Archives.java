@@ -26,7 +26,8 @@ public record Archives(BackupStores stores, Databases databases, Path directory,
         return Optional.ofNullable(database.backups())
                 .map(Database.Backups::store)
                 .filter(stores.names()::contains)
-                .or(stores::first);
+                .or(stores::first)
+                .filter(_ -> !database.isTemporary());
     }
 
     /** @param database one that has backups */

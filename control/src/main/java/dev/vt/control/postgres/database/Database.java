@@ -98,7 +98,10 @@ public record Database(
             boolean upgrade,
 
             @Doc("Whether the copy is a restore drill, which is deleted automatically.")
-            boolean drill) {}
+            boolean drill,
+
+            @Doc("Whether the copy belongs to a preview, and so has no backups.") @OmitEmpty
+            boolean temporary) {}
 
     /** @param role the PostgreSQL role, which is new for each attachment */
     public record Attachment(@Schema.Id("env") String envId, String variable, String role) {}
@@ -193,6 +196,10 @@ public record Database(
 
     public Replication replication() {
         return topology.state();
+    }
+
+    public boolean isTemporary() {
+        return origin != null && origin.temporary();
     }
 
     public boolean isDrill() {

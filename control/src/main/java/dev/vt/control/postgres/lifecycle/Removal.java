@@ -19,8 +19,8 @@ import java.util.function.BiConsumer;
 record Removal(Services services) {
     void delete(Database database) {
         AppsDomain apps = services.apps();
-        // The volume of a drill or a failed database has no data of its own.
-        boolean immediately = database.isDrill() || database.failure() != null;
+        // The volume of a drill, a preview or a failed database has no data to retain.
+        boolean immediately = database.isDrill() || database.isTemporary() || database.failure() != null;
         for (Volume volume : services.volumes().ownedOrAttached(database.envId())) {
             BiConsumer<Draft, Database> release =
                     (draft, _) -> services.volumes().release(draft, volume.id(), immediately);

@@ -77,6 +77,27 @@ class RetentionPlannerTest {
         assertThat(plan.free()).isEmpty();
     }
 
+    @Test
+    void imageOfAPreviewIsFreedDespiteItsTagOnceItsJobHadTimeToDeployIt() {
+        release("running", "ended");
+        needed.add("running");
+        StoredRepository repository = new StoredRepository(
+                "repo_1",
+                1,
+                "org_1",
+                "acme/web",
+                List.of(image("running", "a"), image("ended", "latest"), image("pushed", "b")));
+        assertThat(List.of(30, 120, 4000))
+                .map(
+                        seconds -> RetentionPlanner.planPreviews(
+                                        repository, new ImageUses(needed, released), OLD.plusSeconds(seconds))
+                                .free()
+                                .stream()
+                                .map(Manifest::digest)
+                                .toList())
+                .containsExactly(List.of(), List.of("ended"), List.of("ended", "pushed"));
+    }
+
     private void release(String... digests) {
         for (String digest : digests) {
             released.add(new ImageUses.Image("org_1", "acme/web", digest));

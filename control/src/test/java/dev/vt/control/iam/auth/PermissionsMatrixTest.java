@@ -52,6 +52,7 @@ class PermissionsMatrixTest {
             "apps:read",
             "envs:read",
             "releases:read",
+            "previews:read",
             "routes:read",
             "volumes:read",
             "events:read",
@@ -63,6 +64,7 @@ class PermissionsMatrixTest {
             "envs:write",
             "releases:write",
             "deploys:write",
+            "previews:write",
             "rollbacks:write",
             "routes:write",
             "volumes:write",
@@ -76,6 +78,7 @@ class PermissionsMatrixTest {
     private static final Map<String, String> ID_PREFIXES = Map.ofEntries(
             Map.entry("task", "task"), Map.entry("deploy_approval", "appr"),
             Map.entry("database", "pg"),
+            Map.entry("preview", "prv"),
             Map.entry("volume", "vol"),
             Map.entry("attachment", "att"),
             Map.entry("snapshot", "snap"),
@@ -87,6 +90,7 @@ class PermissionsMatrixTest {
     private static final Map<String, String> ORG_ID_PREFIXES = Map.ofEntries(
             Map.entry("alert", "alrt"), Map.entry("group_mapping", "gmap"),
             Map.entry("alert_channel", "achn"),
+            Map.entry("trust_rule", "trust"),
             Map.entry("site_host", "shost"),
             Map.entry("role", "role"),
             Map.entry("grant", "grt"),

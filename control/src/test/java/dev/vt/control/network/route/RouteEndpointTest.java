@@ -110,7 +110,7 @@ class RouteEndpointTest {
     void eachReasonIsCausedAndExplained() {
         List<RouteOnEdge> bound = List.of(on("edge_1", "bound"));
         Route open = route("off", null);
-        HttpOptions page = new HttpOptions(false, false, false, false, 0, List.of(), "", "", "Back soon");
+        HttpOptions page = new HttpOptions(false, false, false, false, 0, List.of(), "", "", "Back soon", false);
         Route closed = new Route(open.row(), open.definition().with(page), null);
         Map<Reason, RouteEndpoint> caused = Map.of(
                 Reason.MAINTENANCE,

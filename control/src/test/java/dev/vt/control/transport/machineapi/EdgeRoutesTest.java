@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class EdgeRoutesTest {
     private static final EdgeTable.HttpOptions PASSWORD =
-            new EdgeTable.HttpOptions(null, null, null, null, null, null, "0".repeat(64), null, null);
+            new EdgeTable.HttpOptions(null, null, null, null, null, null, "0".repeat(64), null, null, null);
 
     private static final List<EdgeTable.Route> ROUTES = List.of(
             route("raw", "tcp_raw", null, null),

@@ -1,0 +1,35 @@
+package dev.vt.control.previews.preview;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.resource.ListQuery;
+import dev.vt.control.framework.resource.ResourceQueries;
+import dev.vt.control.framework.resource.StateReader;
+import java.util.List;
+
+/** Reads previews. Thread-safe. */
+public final class Previews extends ResourceQueries<Preview> {
+    public Previews(StateReader state) {
+        super(state, Preview.TYPE);
+    }
+
+    public Set<String> envIds() { return live().stream().map(Preview::envId).collect(Collectors.toSet()); }
+
+List<Preview> live() {
+        return select("deleted_at IS NULL");
+    }
+
+    List<Preview> of(String appId) {
+        return select("app_id = ? AND deleted_at IS NULL", appId);
+    }
+
+    ListQuery.Rows<Preview> page(Call call, String appId) {
+        return state.read(handle -> ListQuery.of("previews")
+                .in(call.org())
+                .equal("app_id", appId)
+                .live(call)
+                .filter(call, "name")
+                .rows(call, handle, (row, _) -> Preview.of(row), Preview::id));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.previews;
+
+import org.jspecify.annotations.NullMarked;
