@@ -24,6 +24,7 @@ import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
+import java.util.Set;
 
 /** Registers the endpoints, events, view and reconcilers of deploys. */
 public final class DeployFeature implements Feature {
@@ -80,7 +81,7 @@ public ReviewedDeploys reviewed() { return reviewed; }
 
     /** Like {@link #start}, but the deploy may remove process types and routes, and has no permissions of an admin. */
     public void replace(Draft draft, Env env, Release release) {
-        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(), null, true, false));
+        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(), null, true, false, false, DeployWriter.Origin.USER));
     }
 
     @Override
