@@ -51,11 +51,25 @@ final class PostgresGoldens extends GoldenCases {
                 "postgres-upgrade",
                 "postgres upgrade main --image postgres:17.7",
                 answering("POST " + ITEM + "/upgrade", "upgrade", READY));
-        text("postgres-upgrade-major", "postgres upgrade main --image postgres:18 --as main-18 --yes", answering("POST " + ITEM + "/upgrade", "upgrade", READY));
-text("postgres-standby-add", "postgres standby add main --wait", answering("PUT " + ITEM + "/standby", "add_standby", READY));
-text("postgres-standby-remove", "postgres standby remove main --yes", answering("DELETE " + ITEM + "/standby", "remove_standby", READY));
-text("postgres-switchover-aborted", "postgres switchover main --wait", one.andThen(api -> api.on("POST " + ITEM + "/switchover", mutation("databases.switchover", "applied", READY.replace("in_sync", "taking_over"), NONE))));
-text(
+        text(
+                "postgres-upgrade-major",
+                "postgres upgrade main --image postgres:18 --as main-18 --yes",
+                answering("POST " + ITEM + "/upgrade", "upgrade", READY));
+        text(
+                "postgres-standby-add",
+                "postgres standby add main --wait",
+                answering("PUT " + ITEM + "/standby", "add_standby", READY));
+        text(
+                "postgres-standby-remove",
+                "postgres standby remove main --yes",
+                answering("DELETE " + ITEM + "/standby", "remove_standby", READY));
+        text(
+                "postgres-switchover-aborted",
+                "postgres switchover main --wait",
+                one.andThen(api -> api.on(
+                        "POST " + ITEM + "/switchover",
+                        mutation("databases.switchover", "applied", READY.replace("in_sync", "taking_over"), NONE))));
+        text(
                 "postgres-delete",
                 "postgres delete main --yes --wait",
                 answering("DELETE " + ITEM, "delete", database("deleted", "")));

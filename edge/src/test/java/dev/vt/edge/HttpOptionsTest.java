@@ -102,13 +102,13 @@ class HttpOptionsTest {
     }
 
     @Test
-void noindexAddsTheHeaderForSearchEngines() throws Exception {
-serve(Map.of("noindex", true), first.port());
+    void noindexAddsTheHeaderForSearchEngines() throws Exception {
+        serve(Map.of("noindex", true), first.port());
 
-assertThat(fixture.get("/").header("X-Robots-Tag")).containsExactly("noindex");
-}
+        assertThat(fixture.get("/").header("X-Robots-Tag")).containsExactly("noindex");
+    }
 
-@Test
+    @Test
     void theMaintenanceTextStaysText() throws Exception {
         serve(Map.of("maintenance", "Back <b>soon</b> & 100% well"), first.port());
 

@@ -40,7 +40,7 @@ class PreviewManifestTest {
         assertThat(web.resources().memoryBytes()).isEqualTo(128L << 20);
         assertThat(web.scaling().clamp(5)).isEqualTo(1);
         assertThat(web.sleepAfterSeconds()).isEqualTo(300);
-assertThat(report.schedule()).isNull();
+        assertThat(report.schedule()).isNull();
         assertThat(report.scaling().min()).isZero();
         assertThat(read(manifest.text()).hash()).isEqualTo(manifest.hash());
     }

@@ -29,9 +29,9 @@ public final class Names {
             case "preview" -> "preview";
             case "trust-rule" -> "orgs trust-rules";
             case "job" -> "sites jobs";
-case "sso-provider", "sso-identity" -> "users " + plural(type);
-case "group-mapping" -> "orgs group-mappings";
-case "deploy-approval" -> "deploys approvals";
+            case "sso-provider", "sso-identity" -> "users " + plural(type);
+            case "group-mapping" -> "orgs group-mappings";
+            case "deploy-approval" -> "deploys approvals";
             case "policy" -> "placement policies";
             case "endpoint" -> "routes endpoints";
             case "network-policy" -> "envs network-policies";

@@ -60,6 +60,6 @@ public final class DeployCli implements ResourceProvider {
         deploys.add("list", () -> new ListCommand.ByStatus(DEPLOY))
                 .example("List failed deploys", "vt deploys list --env prod --status failed");
         deploys.add("describe", () -> new DescribeCommand(DEPLOY));
-deploys.addParent("approvals", "Review the deploys that need a second person", ApprovalCommands::addTo);
+        deploys.addParent("approvals", "Review the deploys that need a second person", ApprovalCommands::addTo);
     }
 }

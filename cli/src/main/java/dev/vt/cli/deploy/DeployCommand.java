@@ -58,9 +58,9 @@ class DeployCommand extends VtCommand {
     WaitOptions wait;
 
     /** The body of the last attempt to start the deploy, with the hash of the plan that the user confirmed. */
-private Map<String, Object> lastRequest = Map.of();
+    private Map<String, Object> lastRequest = Map.of();
 
-DeployCommand() {}
+    DeployCommand() {}
 
     /** {@code vt releases promote}: deploys an existing release. */
     @Command(name = "promote", description = "Deploy an existing release to an environment")
@@ -103,11 +103,13 @@ DeployCommand() {}
         }
         confirm(session, env, plan);
         try {
- return finish(session, env, release, deploy(session, env, body, plan));
-} catch (CliException e) {
- if (!e.error().code().equals("approval_required")) { throw e; }
- return Approval.request(session, wait, lastRequest);
-}
+            return finish(session, env, release, deploy(session, env, body, plan));
+        } catch (CliException e) {
+            if (!e.error().code().equals("approval_required")) {
+                throw e;
+            }
+            return Approval.request(session, wait, lastRequest);
+        }
     }
 
     static Map<String, Object> body(Map<String, Object> source, List<String> processes) {
@@ -209,7 +211,8 @@ DeployCommand() {}
     private Doc start(Session session, Map<String, Object> planBody, String hash, String part) {
         Map<String, Object> body = new LinkedHashMap<>(planBody);
         body.put("plan_hash", hash);
-        body.put("allow_destructive", allowDestructive); lastRequest = body;
+        body.put("allow_destructive", allowDestructive);
+        lastRequest = body;
         return session.api()
                 .mutate(
                         "POST",

@@ -2,6 +2,7 @@ package dev.vt.cli.image;
 
 import dev.vt.cli.core.Session;
 import java.util.Optional;
+
 /** Finds where in the built-in registry a service principal may push that is bound to a part of its org: below {@code ORG/ID}. */
 final class BoundNamespace {
     private record Token(String resource) {}
@@ -13,7 +14,10 @@ final class BoundNamespace {
         if (!session.shell().env().containsKey("VT_CLIENT_ID")) {
             return Optional.empty();
         }
-        Token token = session.api().get("/v1/auth/whoami", "reading the token").at("token").as(Token.class);
+        Token token = session.api()
+                .get("/v1/auth/whoami", "reading the token")
+                .at("token")
+                .as(Token.class);
         return Optional.of(token.resource() + "/").filter(prefix -> prefix.matches("(prj|app|env)_.*"));
     }
 }

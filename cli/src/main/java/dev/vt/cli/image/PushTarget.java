@@ -50,7 +50,11 @@ final class PushTarget {
         // Without a dot or port, the host would be read as a part of a Docker Hub repository.
         String authority = host.toString().matches(".*[.:].*") ? host.toString() : host + ":" + host.port();
         return reference(authority + "/"
-                + (name.startsWith(org + "/") ? "" : org + "/" + BoundNamespace.prefix(session).orElseGet(() -> GrantedNamespace.prefix(session, org))) + name);
+                + (name.startsWith(org + "/")
+                        ? ""
+                        : org + "/"
+                                + BoundNamespace.prefix(session).orElseGet(() -> GrantedNamespace.prefix(session, org)))
+                + name);
     }
 
     static ImageReference reference(String text) {

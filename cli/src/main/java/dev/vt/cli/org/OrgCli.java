@@ -34,11 +34,14 @@ public final class OrgCli implements ResourceProvider {
         orgs.add("describe", () -> new DescribeCommand(ORG));
         orgs.add("create", () -> new CreateCommand(ORG)).example("Create an org", "vt orgs create acme");
         orgs.add("update", OrgUpdateCommand::new);
-orgs.addParent("policy", "Show and change the security policy of an org", policy -> {
- policy.add("show", OrgPolicyCommands.Show::new);
- policy.add("set", OrgPolicyCommands.Change::new).example("See who a rule would lock out", "vt orgs policy set --require-sso --dry-run")
-  .example("Require a second person for deploys to protected environments", "vt orgs policy set --require-deploy-approval");
-});
+        orgs.addParent("policy", "Show and change the security policy of an org", policy -> {
+            policy.add("show", OrgPolicyCommands.Show::new);
+            policy.add("set", OrgPolicyCommands.Change::new)
+                    .example("See who a rule would lock out", "vt orgs policy set --require-sso --dry-run")
+                    .example(
+                            "Require a second person for deploys to protected environments",
+                            "vt orgs policy set --require-deploy-approval");
+        });
         orgs.add("delete", () -> new DeleteCommand(ORG));
     }
 }

@@ -16,18 +16,46 @@ import picocli.CommandLine.Parameters;
 @Command(name = "create", description = "Give a role to everyone in a group of an identity provider")
 @SuppressWarnings("NullAway.Init")
 final class MappingCreateCommand extends VtCommand {
- @Parameters(paramLabel = "GROUP", description = "Group, as it appears in the provider's groups claim") private String group;
+    @Parameters(paramLabel = "GROUP", description = "Group, as it appears in the provider's groups claim")
+    private String group;
 
- @Option(names = "--provider", required = true, paramLabel = "NAME", description = "Identity provider") private String provider;
+    @Option(names = "--provider", required = true, paramLabel = "NAME", description = "Identity provider")
+    private String provider;
 
- @Option(names = "--role", required = true, paramLabel = "ROLE", description = "Role: admin, developer, readonly or a custom role") private String role;
+    @Option(
+            names = "--role",
+            required = true,
+            paramLabel = "ROLE",
+            description = "Role: admin, developer, readonly or a custom role")
+    private String role;
 
- @Option(names = "--on", required = true, paramLabel = "RESOURCE", description = "Where the role applies: " + GrantTarget.FORMS) private String resource;
+    @Option(
+            names = "--on",
+            required = true,
+            paramLabel = "RESOURCE",
+            description = "Where the role applies: " + GrantTarget.FORMS)
+    private String resource;
 
- @Override protected int run(Session session) {
-  Map<String, String> body = new TreeMap<>(Map.of("provider", provider, "group", group, "role", role, "resource", GrantTarget.resolve(session, resource)));
-  Doc response = session.change("POST", session.target().orgPath() + "/group-mappings", body, "mapping group " + group);
-  new Receipt("gave group " + group + " the role " + role + " on " + resource, session.target().label(), response, session.idempotencyKey(), List.of(new Receipt.Next("list", "vt orgs group-mappings list"))).print(session);
-  return 0;
- }
+    @Override
+    protected int run(Session session) {
+        Map<String, String> body = new TreeMap<>(Map.of(
+                "provider",
+                provider,
+                "group",
+                group,
+                "role",
+                role,
+                "resource",
+                GrantTarget.resolve(session, resource)));
+        Doc response =
+                session.change("POST", session.target().orgPath() + "/group-mappings", body, "mapping group " + group);
+        new Receipt(
+                        "gave group " + group + " the role " + role + " on " + resource,
+                        session.target().label(),
+                        response,
+                        session.idempotencyKey(),
+                        List.of(new Receipt.Next("list", "vt orgs group-mappings list")))
+                .print(session);
+        return 0;
+    }
 }

@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
 /** Wires the apps domain. */
 public final class AppsDomain {
     public final Apps apps;
-    public final Envs envs; public final OrgPolicies policies;
+    public final Envs envs;
+    public final OrgPolicies policies;
     public final Releases releases;
     public final DesiredReleases desired;
     public final Scales scales;
@@ -82,7 +83,8 @@ public final class AppsDomain {
         this.context = cluster.context;
         StateReader state = context.state();
         this.apps = new Apps(state);
-        this.envs = new Envs(state); this.policies = iam.policies;
+        this.envs = new Envs(state);
+        this.policies = iam.policies;
         this.releases = new Releases(state);
         this.desired = new DesiredReleases(state, releases);
         this.scales = new Scales(state);
@@ -133,7 +135,8 @@ public final class AppsDomain {
                 new AppFeature(context, projects, (call, app) -> envs.requireAdminOfApp(call, app, "renaming its app")),
                 new EnvFeature(
                         context,
-                        apps, policies,
+                        apps,
+                        policies,
                         () -> cluster.committedConfig().retention().workloadLogs()),
                 new RegistryLoginFeature(mutations, context.system(), state, logins, registries::verifyLogin),
                 new ReleaseFeature(mutations, state, releases, apps, images),

@@ -38,15 +38,15 @@ public final class DeployDomain {
                         apps.images,
                         () -> cluster.committedConfig().edge()),
                 new ApprovalFeature(cluster.context, apps.envs, new Users(cluster.context.state()), deploys.reviewed()),
-new ImageRetention(cluster, apps.registryContent),
+                new ImageRetention(cluster, apps.registryContent),
                 deploys);
     }
 
     public static DeployPolicy policy(AppsDomain apps) {
- return new DeployPolicy(apps.policies, apps.registries::isBuiltIn, apps.apps, apps.envs, apps.desired);
-}
+        return new DeployPolicy(apps.policies, apps.registries::isBuiltIn, apps.apps, apps.envs, apps.desired);
+    }
 
-public static DeployFeature deploys(
+    public static DeployFeature deploys(
             ClusterDomain cluster,
             AppsDomain apps,
             ComputeDomain compute,
@@ -71,7 +71,9 @@ public static DeployFeature deploys(
                 compute.placement.statuses(),
                 compute.tasks,
                 apps.images,
-                apps.registryContent, policy(apps), context.system(),
+                apps.registryContent,
+                policy(apps),
+                context.system(),
                 new DeployTelemetry(
                         cluster.store,
                         cluster.term,

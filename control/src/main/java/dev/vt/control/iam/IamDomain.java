@@ -100,15 +100,22 @@ public final class IamDomain {
     public final BootstrapCode bootstrapCode;
     public final DenyAudits denials;
     public final ReadAudits readAudits;
-    public final TokenAuthenticator authenticator; public final OrgPolicies policies;
+    public final TokenAuthenticator authenticator;
+    public final OrgPolicies policies;
 
     private final ServerContext context;
     private final Options options;
     private final Members members;
     private final AuthWrites authWrites;
     private final Sessions sessions;
-    private final RateLimiter limiter; private final Tokens tokens; private final Passwords passwords; private final Authenticators authenticators;
-private final SsoProviders providers; private final GroupMappings mappings; private final SsoIdentities identities; private final SignInMethods methods;
+    private final RateLimiter limiter;
+    private final Tokens tokens;
+    private final Passwords passwords;
+    private final Authenticators authenticators;
+    private final SsoProviders providers;
+    private final GroupMappings mappings;
+    private final SsoIdentities identities;
+    private final SignInMethods methods;
 
     public IamDomain(ServerContext context, ResourceDirectory directory, Options options) {
         this.context = context;
@@ -123,14 +130,14 @@ private final SsoProviders providers; private final GroupMappings mappings; priv
         this.denials = new DenyAudits(context.system(), context.clock());
         this.readAudits = new ReadAudits(context.system());
         this.tokens = new Tokens(context.state(), context.random(), options.retention());
-this.passwords = new Passwords(context.state(), options.passwordCost(), context.random());
-this.authenticators = new Authenticators(context.state(), options.keys(), context.random());
-this.providers = new SsoProviders(context, options.keys());
-this.mappings = new GroupMappings(context.state(), grants);
-this.identities = new SsoIdentities(context, options.keys(), mappings);
-this.methods = new SignInMethods(identities, passwords, authenticators);
-this.policies = new OrgPolicies(context, identities, methods);
-this.authenticator = new TokenAuthenticator(context.state(), context.clock(), Grants::heldBy, policies);
+        this.passwords = new Passwords(context.state(), options.passwordCost(), context.random());
+        this.authenticators = new Authenticators(context.state(), options.keys(), context.random());
+        this.providers = new SsoProviders(context, options.keys());
+        this.mappings = new GroupMappings(context.state(), grants);
+        this.identities = new SsoIdentities(context, options.keys(), mappings);
+        this.methods = new SignInMethods(identities, passwords, authenticators);
+        this.policies = new OrgPolicies(context, identities, methods);
+        this.authenticator = new TokenAuthenticator(context.state(), context.clock(), Grants::heldBy, policies);
         this.authWrites = new AuthWrites(context.system(), context.leadership());
         this.sessions =
                 new Sessions(context.state(), authWrites, context.clock(), context.random(), options.retention());
@@ -138,11 +145,15 @@ this.authenticator = new TokenAuthenticator(context.state(), context.clock(), Gr
     }
 
     /** @param deploys finds what violates the rules about deploys */
-public Feature policyFeature(Violation.Source deploys) {
- return new OrgPolicyFeature(context.mutations(), policies, tokens, List.of(new UserViolations(policies, members, grants, users, tokens, context.clock()), deploys));
-}
+    public Feature policyFeature(Violation.Source deploys) {
+        return new OrgPolicyFeature(
+                context.mutations(),
+                policies,
+                tokens,
+                List.of(new UserViolations(policies, members, grants, users, tokens, context.clock()), deploys));
+    }
 
-/** Creates the gate that authenticates and authorizes every API call. */
+    /** Creates the gate that authenticates and authorizes every API call. */
     public Gate gate(CredentialChanges changes) {
         return new Gatekeeper(
                 new CallerCache(authenticator, changes, context.clock()),
@@ -163,9 +174,19 @@ public Feature policyFeature(Violation.Source deploys) {
         SecureRandom random = context.random();
         RoleChanges roles = (draft, userId) -> tokens.endSessions(draft, userId, "", "role changed");
         Invitations invitations = new Invitations(state, clock, random, options.retention());
-        SignIns signIns = new SignIns(users, passwords, authenticators, sessions, tokens, authWrites, denials, userId -> identities.ofUser(userId).isPresent(), clock);
-SsoSignIns ssoSignIns = new SsoSignIns(identities, mappings, users, invitations, authenticators, sessions, tokens, authWrites, context.ids());
-IdentityRecheck recheck = new IdentityRecheck(context, providers, identities, mappings, tokens);
+        SignIns signIns = new SignIns(
+                users,
+                passwords,
+                authenticators,
+                sessions,
+                tokens,
+                authWrites,
+                denials,
+                userId -> identities.ofUser(userId).isPresent(),
+                clock);
+        SsoSignIns ssoSignIns = new SsoSignIns(
+                identities, mappings, users, invitations, authenticators, sessions, tokens, authWrites, context.ids());
+        IdentityRecheck recheck = new IdentityRecheck(context, providers, identities, mappings, tokens);
         Recovery recovery = new Recovery(
                 mutations,
                 users,
@@ -184,7 +205,7 @@ IdentityRecheck recheck = new IdentityRecheck(context, providers, identities, ma
                 new ReviewFeature(context, new AccessReports(state, users, grants, directory, lastUses), users),
                 new TokenFeature(mutations, state, tokens, users, orgs, directory, authenticators::required),
                 new TrustRuleFeature(context, options.ciIssuers()),
-new PrincipalFeature(
+                new PrincipalFeature(
                         mutations,
                         state,
                         options.ciIssuers(),
@@ -211,7 +232,8 @@ new PrincipalFeature(
                         options.keys(),
                         tokens,
                         users,
-                        signIns, providers::names,
+                        signIns,
+                        providers::names,
                         authWrites,
                         authenticator,
                         limiter,
@@ -222,11 +244,12 @@ new PrincipalFeature(
                         options.retention())),
                 new SessionFeature(
                         signIns, sessions, passwords, authenticators, invitations, users, tokens, authWrites, denials),
-                new SsoProviderFeature(context, providers, id -> !identities.ofProvider(id).isEmpty()),
-new GroupMappingFeature(context, providers, grants),
-new SsoIdentityFeature(context, identities, recheck, users, tokens),
-new SsoSignInFeature(providers, ssoSignIns, methods, denials, random),
-new SignInLinkFeature(
+                new SsoProviderFeature(
+                        context, providers, id -> !identities.ofProvider(id).isEmpty()),
+                new GroupMappingFeature(context, providers, grants),
+                new SsoIdentityFeature(context, identities, recheck, users, tokens),
+                new SsoSignInFeature(providers, ssoSignIns, methods, denials, random),
+                new SignInLinkFeature(
                         new SignInLinks(state, clock, random), signIns, authenticator, authWrites, denials),
                 new QuotaFeature(mutations, state, orgs),
                 new AuditFeature(context, options.keys(), events, readAudits, denials));

@@ -206,7 +206,7 @@ final class Domains {
                 address -> Catalogue.of(options.dataDir()).replay(address)));
         all.add(continuousBackup);
         all.addAll(iam.features(cluster.store));
-all.add(iam.policyFeature(DeployDomain.policy(apps)));
+        all.add(iam.policyFeature(DeployDomain.policy(apps)));
         all.addAll(fleet.features(
                 transport::isConnected,
                 List.of(compute.placement.tenants(), storage.tenants(), storage.diskTenants(), compute.vmTenants()),

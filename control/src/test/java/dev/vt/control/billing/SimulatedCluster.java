@@ -143,8 +143,8 @@ final class SimulatedCluster {
             add(env, "volume", tenant.volumeDeleted ? 0 : tenant.volumeBytes, millis);
             add(env, "ipv4", tenant.address ? 1 : 0, millis);
             if (tenant.site != null) {
-add(tenant.site, "site", 1, millis);
-}
+                add(tenant.site, "site", 1, millis);
+            }
         }
     }
 
@@ -177,7 +177,10 @@ add(tenant.site, "site", 1, millis);
 
     private void toggleAddress(Tenant tenant) {
         tenant.address = !tenant.address;
-        event(tenant.address ? "env.ipv4_enabled" : "env.ipv4_disabled", Objects.requireNonNull(tenant.owner.envId()), tenant.owner)
+        event(
+                        tenant.address ? "env.ipv4_enabled" : "env.ipv4_disabled",
+                        Objects.requireNonNull(tenant.owner.envId()),
+                        tenant.owner)
                 .put("ipv4_address", "192.0.2." + tenants.indexOf(tenant));
     }
 

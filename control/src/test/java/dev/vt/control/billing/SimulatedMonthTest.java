@@ -59,7 +59,8 @@ class SimulatedMonthTest {
         cluster.run(30, end.plus(Duration.ofDays(1)));
         server.advance(Duration.between(server.now(), end.plus(Duration.ofDays(1))));
         EventStore store = server.control().store().store();
-        assertThat(store.awaitDerived(store.events().head(), Duration.ofMinutes(2))).isTrue();
+        assertThat(store.awaitDerived(store.events().head(), Duration.ofMinutes(2)))
+                .isTrue();
 
         String path = "/v1/billing/statement?month=" + month;
         String csvPath = "/v1/billing/statement/csv?month=" + month;
@@ -127,8 +128,8 @@ class SimulatedMonthTest {
     }
 
     private static long cents(String meter, BigInteger used, Duration month) {
-        BigInteger divisor =
-                BigInteger.valueOf(Objects.requireNonNull(UNIT_SIZES.get(meter)) * 10_000).multiply(BigInteger.valueOf(month.toMillis()));
+        BigInteger divisor = BigInteger.valueOf(Objects.requireNonNull(UNIT_SIZES.get(meter)) * 10_000)
+                .multiply(BigInteger.valueOf(month.toMillis()));
         return used.multiply(BigInteger.valueOf(Objects.requireNonNull(MICROS_PER_UNIT.get(meter))))
                 .add(divisor.shiftRight(1))
                 .divide(divisor)

@@ -142,12 +142,22 @@ class DatabaseApiTest {
         assertThat(server.operator().get("/v1/problems").toString()).contains("database_not_backed_up");
     }
 
-@Test void aStandbyNeedsASecondNodeAndASwitchoverAStandby() {
-Shop shop = Shop.on(server);
-TestReply main = create(shop, "main");
-ObjectNode pair = Json.object().put("project_id", main.resource().path("project_id").asText()).put("name", "pair").put("standby", true);
+    @Test
+    void aStandbyNeedsASecondNodeAndASwitchoverAStandby() {
+        Shop shop = Shop.on(server);
+        TestReply main = create(shop, "main");
+        ObjectNode pair = Json.object()
+                .put("project_id", main.resource().path("project_id").asText())
+                .put("name", "pair")
+                .put("standby", true);
 
-assertThat(shop.client().post(shop.org() + "/databases", pair).toString()).contains("node_not_eligible", "a second node");
-assertThat(shop.client().post(shop.org() + "/databases/" + main.id() + "/switchover", Json.object().put("force", true)).toString()).contains("invalid_state", "vt postgres standby add main");
-}
+        assertThat(shop.client().post(shop.org() + "/databases", pair).toString())
+                .contains("node_not_eligible", "a second node");
+        assertThat(shop.client()
+                        .post(
+                                shop.org() + "/databases/" + main.id() + "/switchover",
+                                Json.object().put("force", true))
+                        .toString())
+                .contains("invalid_state", "vt postgres standby add main");
+    }
 }

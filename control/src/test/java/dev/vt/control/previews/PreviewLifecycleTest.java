@@ -188,17 +188,22 @@ class PreviewLifecycleTest {
         assertThat(ci.get(shop.another("blog").app() + "/previews").code()).isEqualTo("not_found");
     }
 
-@Test
-void aFailedDeployRaisesAnAlertOnlyOutsidePreviews() {
-    TestReply preview = up(ci, "pr-1", 1, MANIFEST);
-    server.fail(admin.get(env(await(preview, "deploying")) + "/deploys").json().at("/items/0/id").asText(), "progress_timeout");
-    await(preview, "failed");
-    server.fail(shop.deployed("one", Shop.MANIFEST), "progress_timeout");
-    TestNode.await("an alert", () -> {
-        server.advance(Duration.ofSeconds(5));
-        server.control().alertMonitor().reconcile();
-        return admin.get(shop.org() + "/alerts").toString().contains(shop.envId());
-    });
-    assertThat(admin.get(shop.org() + "/alerts").toString()).doesNotContain("pr-1");
-}
+    @Test
+    void aFailedDeployRaisesAnAlertOnlyOutsidePreviews() {
+        TestReply preview = up(ci, "pr-1", 1, MANIFEST);
+        server.fail(
+                admin.get(env(await(preview, "deploying")) + "/deploys")
+                        .json()
+                        .at("/items/0/id")
+                        .asText(),
+                "progress_timeout");
+        await(preview, "failed");
+        server.fail(shop.deployed("one", Shop.MANIFEST), "progress_timeout");
+        TestNode.await("an alert", () -> {
+            server.advance(Duration.ofSeconds(5));
+            server.control().alertMonitor().reconcile();
+            return admin.get(shop.org() + "/alerts").toString().contains(shop.envId());
+        });
+        assertThat(admin.get(shop.org() + "/alerts").toString()).doesNotContain("pr-1");
+    }
 }

@@ -55,13 +55,15 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
     private static final Access READ = Access.org("envs:read");
     private static final Access WRITE = Access.org("envs:write");
 
-    private final Apps apps; private final OrgPolicies policies;
+    private final Apps apps;
+    private final OrgPolicies policies;
     private final Supplier<Duration> logRetention;
 
     /** @param logRetention the log retention of a new environment */
     public EnvFeature(ServerContext context, Apps apps, OrgPolicies policies, Supplier<Duration> logRetention) {
         super(context, Env.TYPE, EnvEvent.CODEC, new EnvProjection());
-        this.apps = apps; this.policies = policies;
+        this.apps = apps;
+        this.policies = policies;
         this.logRetention = logRetention;
     }
 
@@ -121,10 +123,15 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
     private void authorizeUpdate(Call call, Env env, Settings wanted) {
         if (!wanted.guarded()) {
             Protection.requireAdmin(call, env, "removing the protection");
-String orgId = call.org().orgId();
-if (env.guarded() && policies.of(orgId).requireDeployApproval() && !call.caller().owns(orgId)) {
- throw new ProblemException(Problem.of(ErrorCode.POLICY_VIOLATION, "deploys to " + env.name() + " need approval, so only an owner of the org can remove its protection"));
-}
+            String orgId = call.org().orgId();
+            if (env.guarded()
+                    && policies.of(orgId).requireDeployApproval()
+                    && !call.caller().owns(orgId)) {
+                throw new ProblemException(Problem.of(
+                        ErrorCode.POLICY_VIOLATION,
+                        "deploys to " + env.name()
+                                + " need approval, so only an owner of the org can remove its protection"));
+            }
         }
         if (!wanted.logRedaction() && env.logRedaction()) {
             Protection.requireAdmin(call, env, "switching log redaction off");

@@ -28,7 +28,9 @@ public final class Envs extends ResourceQueries<Env> {
         return select("app_id = ? AND deleted_at IS NULL", appId);
     }
 
-public List<Env> inOrg(String orgId) { return select("deleted_at IS NULL AND org_id = ?", orgId); }
+    public List<Env> inOrg(String orgId) {
+        return select("deleted_at IS NULL AND org_id = ?", orgId);
+    }
 
     /** Adds a protected environment to the draft that creates its app, and returns its id. */
     public static String createProtected(Draft draft, Owner app, String name) {

@@ -1,14 +1,14 @@
 package dev.vt.control.apps.registry;
 
-import dev.vt.kernel.PreviewRepository;
-import dev.vt.control.server.recovery.BackupOptions.Action;
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.iam.org.Orgs;
+import dev.vt.control.server.recovery.BackupOptions.Action;
 import dev.vt.images.registry.RegistryAccess;
 import dev.vt.images.registry.RegistryAuth;
 import dev.vt.images.registry.RegistryException;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.PreviewRepository;
 import dev.vt.kernel.ProblemException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -96,10 +96,12 @@ final class PlatformRegistryAuth implements RegistryAuth {
         @Override
         public boolean allows(String repository, Action action) {
             String orgId = orgByName.get(repository.substring(0, Math.max(0, repository.indexOf('/'))));
-            String scope = action != Action.DELETE && PreviewRepository.matches(repository) ? "previews:write" : switch (action) {
-                case PULL -> "releases:read";
-                case PUSH, DELETE -> "releases:write";
-            };
+            String scope = action != Action.DELETE && PreviewRepository.matches(repository)
+                    ? "previews:write"
+                    : switch (action) {
+                        case PULL -> "releases:read";
+                        case PUSH, DELETE -> "releases:write";
+                    };
             return orgId != null
                     && caller.may(scope, locations.of(orgId, repository))
                     // Org names can be reused, but the new org does not inherit the old one's repositories.

@@ -64,7 +64,9 @@ public final class Registries {
         return hosts;
     }
 
-public boolean isBuiltIn(RegistryHost host) { return builtIn().contains(host); }
+    public boolean isBuiltIn(RegistryHost host) {
+        return builtIn().contains(host);
+    }
 
     boolean builtInIsPlain() {
         return wiring.plainHttp();

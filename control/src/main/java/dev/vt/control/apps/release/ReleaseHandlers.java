@@ -57,7 +57,8 @@ final class ReleaseHandlers {
         App app = apps.require(call.org(), call.pathParameter("app_id"));
         return state.read(
                 handle -> ListQuery.of("(SELECT * FROM releases WHERE env_id IS NULL OR env_id = :env) releases")
-                        .bind("env", call.parameter("env_id").orElse("")).sharedByEnvs()
+                        .bind("env", call.parameter("env_id").orElse(""))
+                        .sharedByEnvs()
                         .in(call.org())
                         .equal("app_id", app.id())
                         .page(call, handle, (row, context) -> Release.summary(row)));

@@ -3,8 +3,8 @@ package dev.vt.control.apps.release;
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.apps.app.Apps;
-import dev.vt.control.framework.http.Location;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.AggregateRow;

@@ -34,8 +34,8 @@ record PriceChange(
                 "must be an ISO 4217 code, such as EUR or USD");
         if (prices != null) {
             for (Meter meter : Meter.values()) {
-Money.checkAmount(checks, "/prices/" + JsonColumns.text(meter), prices.get(meter));
-}
+                Money.checkAmount(checks, "/prices/" + JsonColumns.text(meter), prices.get(meter));
+            }
         }
     }
 

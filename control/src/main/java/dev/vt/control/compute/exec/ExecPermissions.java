@@ -52,7 +52,7 @@ final class ExecPermissions {
         }
         Optional<Owner> owner = callers.withinBinding(now, env == null ? org : env);
         require(now.belongsTo(org) && owner.isPresent(), ErrorCode.NOT_FOUND);
-require(!now.barred().containsKey(org), ErrorCode.POLICY_VIOLATION);
+        require(!now.barred().containsKey(org), ErrorCode.POLICY_VIOLATION);
         require(now.may(SCOPE, Location.of(owner.orElseThrow())), ErrorCode.INSUFFICIENT_SCOPE);
         require(
                 env == null || !envProtected.test(org, env) || Protection.mayChange(now, owner.orElseThrow()),

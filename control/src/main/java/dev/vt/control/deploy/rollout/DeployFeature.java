@@ -6,6 +6,7 @@ import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.registry.RegistryContent;
 import dev.vt.control.apps.release.ImageLookup;
 import dev.vt.control.apps.release.Release;
+import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.apps.secret.Secrets;
@@ -29,7 +30,9 @@ import java.util.Set;
 /** Registers the endpoints, events, view and reconcilers of deploys. */
 public final class DeployFeature implements Feature {
     private final DeployHandlers handlers;
-    private final DeployWriter writer; private final ReviewedDeploys reviewed;
+    private final DeployWriter writer;
+    private final ReviewedDeploys reviewed;
+    private final DeployPolicy policy;
     private final AutoRollback autoRollback;
     private final ReleaseGate releaseGate;
     private final DeployTelemetry telemetry;
@@ -50,12 +53,15 @@ public final class DeployFeature implements Feature {
             GroupStatuses processes,
             Tasks tasks,
             ImageLookup images,
-            RegistryContent registry, DeployPolicy policy,
+            RegistryContent registry,
+            DeployPolicy policy,
             SystemMutations system,
             DeployTelemetry telemetry) {
         this.telemetry = telemetry;
-        this.writer =
-                new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility, tasks, registry, policy); this.reviewed = new ReviewedDeploys(writer, policy, releases);
+        this.policy = policy;
+        this.writer = new DeployWriter(
+                deploys, desired, scales, routes, secrets, volumes, feasibility, tasks, registry, policy);
+        this.reviewed = new ReviewedDeploys(writer, policy, releases);
         Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
         this.autoRollback = new AutoRollback(deploys, envs, releases, rollbacks, system);
@@ -63,15 +69,23 @@ public final class DeployFeature implements Feature {
         this.overview = new DeployOverview(deploys, processes).sources();
     }
 
-    /** Adds a deploy of a whole release to the draft, on the server's own behalf. */
-    public void start(Draft draft, Env env, Release release) {
-        writer.start(draft, env, release, DeployWriter.Request.byServer("deploy", false)); }
+    /** Refuses images from registries that the org's policy does not allow. */
+    public void requireAllowed(String orgId, ReleaseImages images) {
+        policy.requireAllowed(orgId, images);
+    }
 
-public ReviewedDeploys reviewed() { return reviewed; }
+    public ReviewedDeploys reviewed() {
+        return reviewed;
+    }
 
-    /** Adds a deploy of one process, which leaves the others as they are. */
+    /** Adds a deploy of one process on the server's own behalf. The others stay as they are. */
     public void startProcess(Draft draft, Env env, Release release, String process) {
-        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(process), null, false, true, true, DeployWriter.Origin.SERVER));
+        writer.start(
+                draft,
+                env,
+                release,
+                new DeployWriter.Request(
+                        "deploy", Set.of(process), null, false, true, true, DeployWriter.Origin.SERVER));
     }
 
     /** Undoes {@link #startProcess}. */
@@ -79,9 +93,13 @@ public ReviewedDeploys reviewed() { return reviewed; }
         writer.remove(draft, env, process);
     }
 
-    /** Like {@link #start}, but the deploy may remove process types and routes, and has no permissions of an admin. */
+    /** Adds a deploy of a whole release, which may remove process types and routes, and has no permissions of an admin. */
     public void replace(Draft draft, Env env, Release release) {
-        writer.start(draft, env, release, new DeployWriter.Request("deploy", Set.of(), null, true, false, false, DeployWriter.Origin.USER));
+        writer.start(
+                draft,
+                env,
+                release,
+                new DeployWriter.Request("deploy", Set.of(), null, true, false, false, DeployWriter.Origin.USER));
     }
 
     @Override

@@ -155,7 +155,8 @@ final class DeployHandlers {
                 .put("env_id", env.id())
                 .put("release_id", releaseId)
                 .put("plan_hash", plan.hash())
-                .put("event_id", head).put("approval_required", writer.needsApproval(env))
+                .put("event_id", head)
+                .put("approval_required", writer.needsApproval(env))
                 .put("destructive", plan.destructive());
         ArrayNode processes = out.putArray("process_types");
         plan.sets().forEach(processes::add);
@@ -188,7 +189,8 @@ final class DeployHandlers {
                                     body.planHash(),
                                     Boolean.TRUE.equals(body.allowDestructive()),
                                     call.caller().administers(Location.of(env.owner())),
-                                    isAdmin(call), DeployWriter.Origin.USER));
+                                    isAdmin(call),
+                                    DeployWriter.Origin.USER));
                 },
                 reader(call));
     }
@@ -214,7 +216,8 @@ final class DeployHandlers {
                                 body.planHash(),
                                 Boolean.TRUE.equals(body.allowDestructive()),
                                 call.caller().administers(location),
-                                isAdmin(call), DeployWriter.Origin.USER)),
+                                isAdmin(call),
+                                DeployWriter.Origin.USER)),
                 reader(call));
     }
 

@@ -28,43 +28,66 @@ import java.util.stream.Stream;
  *
  * @param builtIn whether a host is the built-in registry
  */
-public record DeployPolicy(OrgPolicies policies, Predicate<RegistryHost> builtIn, Apps apps, Envs envs, DesiredReleases desired) implements Violation.Source {
- boolean needsApproval(Env env) { return env.guarded() && of(env).requireDeployApproval(); }
+public record DeployPolicy(
+        OrgPolicies policies, Predicate<RegistryHost> builtIn, Apps apps, Envs envs, DesiredReleases desired)
+        implements Violation.Source {
+    boolean needsApproval(Env env) {
+        return env.guarded() && of(env).requireDeployApproval();
+    }
 
- /** @throws ProblemException {@code policy_violation} */
- void requireAllowed(Env env, ReleaseImages images) {
-  OrgPolicy policy = of(env);
-  refused(policy, images).findFirst().ifPresent(image -> {
-   throw new ProblemException(Problem.of(ErrorCode.POLICY_VIOLATION, notAllowed(image)).withHint("use an image from: " + String.join(", ", policy.allowedRegistries())));
-  });
- }
+    /** @throws ProblemException {@code policy_violation} */
+    void requireAllowed(String orgId, ReleaseImages images) {
+        OrgPolicy policy = policies.of(orgId);
+        refused(policy, images).findFirst().ifPresent(image -> {
+            throw new ProblemException(Problem.of(ErrorCode.POLICY_VIOLATION, notAllowed(image))
+                    .withHint("use an image from: " + String.join(", ", policy.allowedRegistries())));
+        });
+    }
 
- static Problem approvalRequired(Env env, Release release) {
-  return Problem.of(ErrorCode.APPROVAL_REQUIRED, "a deploy to " + env.name() + " needs the approval of a second person")
-   .withHint("request it: vt deploy --release v" + release.number() + " --app " + env.row().appId() + " --env " + env.name());
- }
+    static Problem approvalRequired(Env env, Release release) {
+        return Problem.of(
+                        ErrorCode.APPROVAL_REQUIRED,
+                        "a deploy to " + env.name() + " needs the approval of a second person")
+                .withHint("request it: vt deploy --release v" + release.number() + " --app "
+                        + env.row().appId() + " --env " + env.name());
+    }
 
- @Override public List<Violation> violations(String orgId, OrgPolicy policy) {
-  List<Violation> found = new ArrayList<>();
-  for (Env env : envs.inOrg(orgId)) {
-   String name = apps.find(new OrgScope(orgId), Objects.requireNonNull(env.row().appId())).map(App::name).orElseThrow() + "/" + env.name();
-   desired.processes(env).values().stream().flatMap(process -> refused(policy, process.release().images())).distinct().forEach(image -> found.add(new Violation(name, notAllowed(image))));
-   if (policy.requireDeployApproval() && !env.guarded() && env.name().startsWith("prod")) {
-    found.add(new Violation(name, "the environment is not protected, so its deploys need no approval"));
-   }
-  }
-  return found;
- }
+    @Override
+    public List<Violation> violations(String orgId, OrgPolicy policy) {
+        List<Violation> found = new ArrayList<>();
+        for (Env env : envs.inOrg(orgId)) {
+            String name = apps.find(
+                                    new OrgScope(orgId),
+                                    Objects.requireNonNull(env.row().appId()))
+                            .map(App::name)
+                            .orElseThrow()
+                    + "/" + env.name();
+            desired.processes(env).values().stream()
+                    .flatMap(process -> refused(policy, process.release().images()))
+                    .distinct()
+                    .forEach(image -> found.add(new Violation(name, notAllowed(image))));
+            if (policy.requireDeployApproval() && !env.guarded() && env.name().startsWith("prod")) {
+                found.add(new Violation(name, "the environment is not protected, so its deploys need no approval"));
+            }
+        }
+        return found;
+    }
 
- private Stream<String> refused(OrgPolicy policy, ReleaseImages images) {
-  if (policy.allowedRegistries().isEmpty()) { return Stream.empty(); }
-  return images.all().stream().map(PinnedImage::imageRef).filter(reference -> {
-   ImageReference image = ImageReference.parse(reference);
-   return !policy.allows(image, builtIn.test(image.registry()));
-  });
- }
+    private Stream<String> refused(OrgPolicy policy, ReleaseImages images) {
+        if (policy.allowedRegistries().isEmpty()) {
+            return Stream.empty();
+        }
+        return images.all().stream().map(PinnedImage::imageRef).filter(reference -> {
+            ImageReference image = ImageReference.parse(reference);
+            return !policy.allows(image, builtIn.test(image.registry()));
+        });
+    }
 
- private OrgPolicy of(Env env) { return policies.of(Objects.requireNonNull(env.row().orgId())); }
+    private OrgPolicy of(Env env) {
+        return policies.of(Objects.requireNonNull(env.row().orgId()));
+    }
 
- private static String notAllowed(String image) { return "the org does not allow the registry of the image " + image; }
+    private static String notAllowed(String image) {
+        return "the org does not allow the registry of the image " + image;
+    }
 }

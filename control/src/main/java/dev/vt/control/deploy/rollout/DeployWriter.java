@@ -51,12 +51,19 @@ final class DeployWriter {
             @Nullable String planHash,
             boolean allowDestructive,
             boolean admin,
-            boolean orgAdmin, Origin origin) {
-static Request byServer(String kind, boolean allowDestructive) { return new Request(kind, Set.of(), null, allowDestructive, true, true, Origin.SERVER); }
-}
+            boolean orgAdmin,
+            Origin origin) {
+        static Request byServer(String kind, boolean allowDestructive) {
+            return new Request(kind, Set.of(), null, allowDestructive, true, true, Origin.SERVER);
+        }
+    }
 
-/** Decides which rules of the org's policy apply: all, all but the approval, or none. */
-enum Origin { USER, APPROVAL, SERVER }
+    /** Decides which rules of the org's policy apply: all, all but the approval, or none. */
+    enum Origin {
+        USER,
+        APPROVAL,
+        SERVER
+    }
 
     private final Deploys deploys;
     private final DesiredReleases desired;
@@ -66,7 +73,8 @@ enum Origin { USER, APPROVAL, SERVER }
     private final Volumes volumes;
     private final DeployFeasibility feasibility;
     private final Tasks tasks;
-    private final RegistryContent registry; private final DeployPolicy policy;
+    private final RegistryContent registry;
+    private final DeployPolicy policy;
 
     DeployWriter(
             Deploys deploys,
@@ -77,7 +85,9 @@ enum Origin { USER, APPROVAL, SERVER }
             Volumes volumes,
             DeployFeasibility feasibility,
             Tasks tasks,
-            RegistryContent registry, DeployPolicy policy) { this.policy = policy;
+            RegistryContent registry,
+            DeployPolicy policy) {
+        this.policy = policy;
         this.registry = registry;
         this.deploys = deploys;
         this.desired = desired;
@@ -147,9 +157,11 @@ enum Origin { USER, APPROVAL, SERVER }
         return plan;
     }
 
-    boolean needsApproval(Env env) { return policy.needsApproval(env); }
+    boolean needsApproval(Env env) {
+        return policy.needsApproval(env);
+    }
 
-private static void checkProcesses(EffectiveManifest effective, Set<String> only) {
+    private static void checkProcesses(EffectiveManifest effective, Set<String> only) {
         Set<String> unknown = new TreeSet<>(only);
         unknown.removeAll(effective.processes().keySet());
         if (!unknown.isEmpty()) {
@@ -178,11 +190,14 @@ private static void checkProcesses(EffectiveManifest effective, Set<String> only
     }
 
     /** Adds a deploy or rollback to the draft, and returns its id. Empty if it is refused or changes nothing. */
-Optional<String> start(Draft draft, Env env, Release release, Request request) {
-// No policy may delay the return to a release that has run here.
-boolean exempt = request.origin() == Origin.SERVER || (request.kind().equals("rollback") && deploys.hasSucceeded(env.id(), release.id()));
-if (!exempt) { policy.requireAllowed(env, release.images()); }
-boolean needsApproval = !exempt && request.origin() == Origin.USER && policy.needsApproval(env);
+    Optional<String> start(Draft draft, Env env, Release release, Request request) {
+        // No policy may delay the return to a release that has run here.
+        boolean exempt = request.origin() == Origin.SERVER
+                || (request.kind().equals("rollback") && deploys.hasSucceeded(env.id(), release.id()));
+        if (!exempt) {
+            policy.requireAllowed(Objects.requireNonNull(env.row().orgId()), release.images());
+        }
+        boolean needsApproval = !exempt && request.origin() == Origin.USER && policy.needsApproval(env);
         DeployPlan plan = plan(env, release, request.only(), request.kind().equals("rollback"));
         Optional<Deploy> newest = deploys.newest(env.id());
         DeployDecider.Facts facts = new DeployDecider.Facts(
@@ -190,7 +205,7 @@ boolean needsApproval = !exempt && request.origin() == Origin.USER && policy.nee
                 gate(env),
                 env.guarded(),
                 // The approver is an admin, so what needs one is no reason to refuse the request.
-request.admin() || needsApproval,
+                request.admin() || needsApproval,
                 newest.map(deploy -> deploy.status() == DeployStatus.FAILED || deploy.gated())
                         .orElse(false));
         String id = draft.newId("dep");
@@ -202,7 +217,8 @@ request.admin() || needsApproval,
         if (gate != null
                 && waiting.filter(same -> same.planHash().equals(plan.hash())).isPresent()) {
             // A repeated request joins the deploy that already runs this command.
-            draft.id("deploy", waiting.get().id()).resource(waiting.get().id()); return waiting.map(Deploy::id);
+            draft.id("deploy", waiting.get().id()).resource(waiting.get().id());
+            return waiting.map(Deploy::id);
         }
         boolean started = draft.decided(
                 DeployDecider.decide(
@@ -219,8 +235,13 @@ request.admin() || needsApproval,
                         .encode(Deploy.key(id), env.owner(), event)
                         .correlatedWith(id));
         if (!started) {
-            newest.ifPresent(deploy -> draft.id("deploy", deploy.id()).resource(deploy.id())); return Optional.empty(); }
-if (needsApproval) { draft.refuse(DeployPolicy.approvalRequired(env, release)); return Optional.empty(); }
+            newest.ifPresent(deploy -> draft.id("deploy", deploy.id()).resource(deploy.id()));
+            return Optional.empty();
+        }
+        if (needsApproval) {
+            draft.refuse(DeployPolicy.approvalRequired(env, release));
+            return Optional.empty();
+        }
         draft.expect(Deploy.key(id), 0)
                 .require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is deleted")
                 .id("deploy", id)
@@ -242,7 +263,8 @@ if (needsApproval) { draft.refuse(DeployPolicy.approvalRequired(env, release)); 
         plan.changes().stream()
                 .filter(change -> !change.op().equals("same"))
                 .map(change -> change.kind().equals("release") ? named(change, release) : change)
-                .forEach(draft::change); return Optional.of(id);
+                .forEach(draft::change);
+        return Optional.of(id);
     }
 
     /** Applies a deploy whose release command has succeeded. It is planned again, because the environment may have changed. */

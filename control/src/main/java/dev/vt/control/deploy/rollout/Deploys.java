@@ -68,10 +68,15 @@ public final class Deploys {
     }
 
     boolean hasSucceeded(String envId, String releaseId) {
- return state.read(handle -> handle.select("SELECT EXISTS (SELECT 1 FROM deploys WHERE env_id = ? AND release_id = ? AND status = 'succeeded')", envId, releaseId).mapTo(Boolean.class).one());
-}
+        return state.read(handle -> handle.select(
+                        "SELECT EXISTS (SELECT 1 FROM deploys WHERE env_id = ? AND release_id = ? AND status = 'succeeded')",
+                        envId,
+                        releaseId)
+                .mapTo(Boolean.class)
+                .one());
+    }
 
-public Optional<Deploy> newest(String envId) {
+    public Optional<Deploy> newest(String envId) {
         return state.read(
                 handle -> handle.createQuery("SELECT * FROM deploys WHERE env_id = :env ORDER BY id DESC LIMIT 1")
                         .bind("env", envId)

@@ -13,7 +13,15 @@ import java.util.List;
  *
  * @param processTypes empty for all
  */
-public record Proposal(@Schema.Id("rel") String releaseId, @OmitEmpty @Size(max = 100) List<@ShortName String> processTypes,
-   @Doc("The hash of the plan to approve.") @Text(max = 100) String planHash, @OmitEmpty boolean allowDestructive) {
-  public Proposal { processTypes = processTypes == null ? List.of() : processTypes; }
+public record Proposal(
+        @Schema.Id("rel") String releaseId,
+        @OmitEmpty @Size(max = 100) List<@ShortName String> processTypes,
+
+        @Doc("The hash of the plan to approve.") @Text(max = 100)
+        String planHash,
+
+        @OmitEmpty boolean allowDestructive) {
+    public Proposal {
+        processTypes = processTypes == null ? List.of() : processTypes;
+    }
 }

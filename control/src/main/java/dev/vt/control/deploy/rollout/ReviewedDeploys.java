@@ -16,32 +16,52 @@ import java.util.Set;
 
 /** Plans a deploy for a review, and starts it once it is approved. Thread-safe. */
 public final class ReviewedDeploys {
- 
 
- private final DeployWriter writer;
- private final DeployPolicy policy;
- private final Releases releases;
+    private final DeployWriter writer;
+    private final DeployPolicy policy;
+    private final Releases releases;
 
- ReviewedDeploys(DeployWriter writer, DeployPolicy policy, Releases releases) { this.writer = writer; this.policy = policy; this.releases = releases; }
+    ReviewedDeploys(DeployWriter writer, DeployPolicy policy, Releases releases) {
+        this.writer = writer;
+        this.policy = policy;
+        this.releases = releases;
+    }
 
- /** Refuses the draft if the deploy needs no approval or would be refused in spite of one. */
- public void rehearse(Draft draft, Env env, Proposal proposal) {
-  if (!policy.needsApproval(env)) { draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "a deploy to " + env.name() + " needs no approval")); }
-  Managed.requireUnmanaged(draft, env.key());
-  draft.rehearse(trial -> start(trial, env, proposal, true));
-  }
+    /** Refuses the draft if the deploy needs no approval or would be refused in spite of one. */
+    public void rehearse(Draft draft, Env env, Proposal proposal) {
+        if (!policy.needsApproval(env)) {
+            draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "a deploy to " + env.name() + " needs no approval"));
+        }
+        Managed.requireUnmanaged(draft, env.key());
+        draft.rehearse(trial -> start(trial, env, proposal, true));
+    }
 
-public List<Change> changes(Env env, Proposal proposal) { return writer.plan(env, release(env, proposal), Set.copyOf(proposal.processTypes())).changes().stream().filter(change -> !change.op().equals("same")).toList();
- }
+    public List<Change> changes(Env env, Proposal proposal) {
+        return writer.plan(env, release(env, proposal), Set.copyOf(proposal.processTypes())).changes().stream()
+                .filter(change -> !change.op().equals("same"))
+                .toList();
+    }
 
- /** Adds the deploy with an admin's permissions, and returns its id. Empty if it is refused or changes nothing. */
- public Optional<String> start(Draft draft, Env env, Proposal proposal, boolean orgAdmin) {
-  return writer.start(draft, env, release(env, proposal), new DeployWriter.Request("deploy", Set.copyOf(proposal.processTypes()), proposal.planHash(), proposal.allowDestructive(), true, orgAdmin, DeployWriter.Origin.APPROVAL));
- }
+    /** Adds the deploy with an admin's permissions, and returns its id. Empty if it is refused or changes nothing. */
+    public Optional<String> start(Draft draft, Env env, Proposal proposal, boolean orgAdmin) {
+        return writer.start(
+                draft,
+                env,
+                release(env, proposal),
+                new DeployWriter.Request(
+                        "deploy",
+                        Set.copyOf(proposal.processTypes()),
+                        proposal.planHash(),
+                        proposal.allowDestructive(),
+                        true,
+                        orgAdmin,
+                        DeployWriter.Origin.APPROVAL));
+    }
 
- private Release release(Env env, Proposal proposal) {
-  Release release = releases.require(new OrgScope(Objects.requireNonNull(env.row().orgId())), proposal.releaseId());
-  DeployHandlers.requireSameApp(env, release);
-  return release;
- }
+    private Release release(Env env, Proposal proposal) {
+        Release release =
+                releases.require(new OrgScope(Objects.requireNonNull(env.row().orgId())), proposal.releaseId());
+        DeployHandlers.requireSameApp(env, release);
+        return release;
+    }
 }

@@ -35,7 +35,8 @@ public record Caller(
         @Nullable TokenBinding binding,
         Instant expiresAt,
         @Nullable SignIn session,
-        List<HeldGrant> grants, Map<String, Problem> barred) {
+        List<HeldGrant> grants,
+        Map<String, Problem> barred) {
     /**
      * A console session.
      *
@@ -44,8 +45,7 @@ public record Caller(
      * @param idleUntil when the session expires unless it is used
      * @param csrfToken the token that requests with unsafe methods must send
      */
-    public record SignIn(
-            String key, Instant authenticatedAt, Instant idleUntil, String csrfToken) {
+    public record SignIn(String key, Instant authenticatedAt, Instant idleUntil, String csrfToken) {
         @Override
         public String toString() {
             return "SignIn[" + authenticatedAt + "]";
@@ -56,15 +56,20 @@ public record Caller(
         scopes = Set.copyOf(scopes);
         orgScopes = Map.copyOf(orgScopes);
         roles = Map.copyOf(roles);
-        grants = List.copyOf(grants); barred = Map.copyOf(barred); }
+        grants = List.copyOf(grants);
+        barred = Map.copyOf(barred);
+    }
 
-/** Returns this caller without any permission in the orgs that refuse it. */
-public Caller barredFrom(Map<String, Problem> refusals) {
- Map<String, Set<String>> remaining = new HashMap<>(orgScopes);
- refusals.keySet().forEach(orgId -> remaining.replace(orgId, Set.of()));
- List<HeldGrant> held = grants.stream().filter(grant -> !refusals.containsKey(grant.orgId())).toList();
- return new Caller(actor, tokenId, scopes, operator, remaining, roles, binding, expiresAt, session, held, refusals);
-}
+    /** Returns this caller without any permission in the orgs that refuse it. */
+    public Caller barredFrom(Map<String, Problem> refusals) {
+        Map<String, Set<String>> remaining = new HashMap<>(orgScopes);
+        refusals.keySet().forEach(orgId -> remaining.replace(orgId, Set.of()));
+        List<HeldGrant> held = grants.stream()
+                .filter(grant -> !refusals.containsKey(grant.orgId()))
+                .toList();
+        return new Caller(
+                actor, tokenId, scopes, operator, remaining, roles, binding, expiresAt, session, held, refusals);
+    }
 
     /** The id the token is bound to, or null. */
     public @Nullable String tokenResource() {

@@ -4,6 +4,7 @@ import dev.vt.eventlog.StoredEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -53,12 +54,13 @@ public final class ReconcilerRunner implements AutoCloseable {
     }
 
     public void start() {
+        OptionalLong term = leadership.epoch();
         for (Slot slot : slots) {
             threads.add(Thread.ofVirtual()
                     .name("reconcile-" + slot.reconciler.name())
                     .start(() -> loop(slot)));
         }
-        threads.add(Thread.ofVirtual().name("reconcile-tail").start(this::tail));
+        threads.add(Thread.ofVirtual().name("reconcile-tail").start(() -> tail(term)));
     }
 
     /**
@@ -125,13 +127,21 @@ public final class ReconcilerRunner implements AutoCloseable {
         }
     }
 
-    private void tail() {
+    private void tail(OptionalLong firstTerm) {
+        OptionalLong term = firstTerm;
         long cursor = state.head();
         while (!stopping) {
             try {
                 long next = cursor + 1;
                 if (tailWaits.await(() -> state.await(next, TAIL_WAIT))) {
                     cursor = wakeFor(cursor);
+                }
+                // A new leader runs all reconcilers immediately. Its event is no signal: the term starts only after
+                // that is appended.
+                OptionalLong current = leadership.epoch();
+                if (!current.equals(term)) {
+                    term = current;
+                    slots.forEach(Slot::wake);
                 }
             } catch (InterruptedException e) {
                 return;
@@ -149,10 +159,9 @@ public final class ReconcilerRunner implements AutoCloseable {
         long last = cursor;
         for (StoredEvent event : state.events(cursor, 1000)) {
             last = event.eventId();
-            // Reconcilers do not run on a follower, so a new leader runs all of them immediately.
-            boolean newLeader = event.type().equals("cluster.leader_changed");
+
             for (Slot slot : slots) {
-                if (newLeader || slot.reconciler.wakesOn(event.type())) {
+                if (slot.reconciler.wakesOn(event.type())) {
                     slot.wake();
                 }
             }

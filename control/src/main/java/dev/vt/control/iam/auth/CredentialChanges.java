@@ -19,8 +19,16 @@ import java.util.function.Supplier;
  */
 public final class CredentialChanges implements ChangeListener {
     /** The view tables that determine a caller's identity and permissions. */
-    static final Set<String> TABLES =
-            Set.of("tokens", "users", "orgs", "org_members", "service_principals", "grants", "roles", "sso_identities", "org_policies");
+    static final Set<String> TABLES = Set.of(
+            "tokens",
+            "users",
+            "orgs",
+            "org_members",
+            "service_principals",
+            "grants",
+            "roles",
+            "sso_identities",
+            "org_policies");
 
     private final Supplier<List<Projection>> core;
     private final AtomicLong revision = new AtomicLong();

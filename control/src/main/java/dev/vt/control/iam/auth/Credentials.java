@@ -69,12 +69,12 @@ public final class Credentials {
         return out;
     }
 
-    public static ObjectNode session(String tokenId, Instant authenticatedAt, Instant idleUntil) { return Json.object()
+    public static ObjectNode session(String tokenId, Instant authenticatedAt, Instant idleUntil) {
+        return Json.object()
                 .put("kind", SESSION)
                 .put("token_id", tokenId)
                 .put("authenticated_at", authenticatedAt.toString())
                 .put("idle_until", idleUntil.toString());
-        
     }
 
     /**

@@ -43,13 +43,15 @@ public final class Gatekeeper implements Gate {
             "bootstrap.reset_password",
             "auth.login",
             "auth.device.start",
-            "auth.invitations.accept", "auth.sso.start", "auth.sso.login",
+            "auth.invitations.accept",
+            "auth.sso.start",
+            "auth.sso.login",
             "auth.links.redeem");
 
     /** The operations that turn a bearer token into a new credential. */
-private static final Set<String> RENEWING = Set.of("tokens.create", "auth.links.create");
+    private static final Set<String> RENEWING = Set.of("tokens.create", "auth.links.create");
 
-/** How long after a sign-in or step-up a session may call endpoints that require step-up authentication. */
+    /** How long after a sign-in or step-up a session may call endpoints that require step-up authentication. */
     public static final Duration PASSWORD_AGE = Duration.ofMinutes(10);
 
     private final Authenticator authenticator;
@@ -89,7 +91,10 @@ private static final Set<String> RENEWING = Set.of("tokens.create", "auth.links.
         }
         Caller caller = authenticate(accessRequest);
         count(accessRequest, caller, answerHeaders);
-        Optional<Problem> refusal = authorizer.refusal(accessRequest, caller).or(() -> tooOldToRenew(accessRequest, caller)).or(() -> stepUp(accessRequest, caller));
+        Optional<Problem> refusal = authorizer
+                .refusal(accessRequest, caller)
+                .or(() -> tooOldToRenew(accessRequest, caller))
+                .or(() -> stepUp(accessRequest, caller));
         if (refusal.isPresent()) {
             denied(accessRequest, caller, refusal.get());
             throw new ProblemException(refusal.get());
@@ -207,11 +212,15 @@ private static final Set<String> RENEWING = Set.of("tokens.create", "auth.links.
     }
 
     /** A token that is too old for an org must not create a fresh one. */
-private static Optional<Problem> tooOldToRenew(AccessRequest accessRequest, Caller caller) {
- return RENEWING.contains(accessRequest.endpoint().operation()) ? caller.barred().values().stream().filter(problem -> problem.details().containsKey(CredentialRules.MAX_AGE_DETAIL)).findFirst() : Optional.empty();
-}
+    private static Optional<Problem> tooOldToRenew(AccessRequest accessRequest, Caller caller) {
+        return RENEWING.contains(accessRequest.endpoint().operation())
+                ? caller.barred().values().stream()
+                        .filter(problem -> problem.details().containsKey(CredentialRules.MAX_AGE_DETAIL))
+                        .findFirst()
+                : Optional.empty();
+    }
 
-private Optional<Problem> stepUp(AccessRequest accessRequest, Caller caller) {
+    private Optional<Problem> stepUp(AccessRequest accessRequest, Caller caller) {
         Caller.SignIn session = caller.session();
         return session == null || !accessRequest.endpoint().safeguards().stepUp()
                 ? Optional.empty()
@@ -224,9 +233,9 @@ private Optional<Problem> stepUp(AccessRequest accessRequest, Caller caller) {
      * rules.
      */
     public static Optional<Problem> stepUp(Caller.SignIn session, Instant now) {
-        return  session.authenticatedAt().plus(PASSWORD_AGE).isAfter(now)
+        return session.authenticatedAt().plus(PASSWORD_AGE).isAfter(now)
                 ? Optional.empty()
-                : Optional.of(Problem.of(
-                        ErrorCode.STEP_UP_REQUIRED, "you have not authenticated in the last 10 minutes"));
+                : Optional.of(
+                        Problem.of(ErrorCode.STEP_UP_REQUIRED, "you have not authenticated in the last 10 minutes"));
     }
 }

@@ -123,7 +123,9 @@ public final class Permissions {
         if (!caller.belongsTo(orgId)) {
             return notFound();
         }
-if (caller.barred().containsKey(orgId)) { return Optional.of(caller.barred().get(orgId)); }
+        if (caller.barred().containsKey(orgId)) {
+            return Optional.of(caller.barred().get(orgId));
+        }
         boolean inside = true;
         Map<String, Location> named = new HashMap<>();
         for (Map.Entry<String, String> parameter : path.entrySet()) {

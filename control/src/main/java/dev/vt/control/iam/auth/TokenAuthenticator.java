@@ -41,7 +41,8 @@ public final class TokenAuthenticator implements Authenticator {
             String email,
             Set<String> scopes,
             @Nullable String resource,
-            Instant createdAt, Instant expiresAt,
+            Instant createdAt,
+            Instant expiresAt,
             boolean revoked,
             boolean operator,
             boolean disabled) {
@@ -51,7 +52,8 @@ public final class TokenAuthenticator implements Authenticator {
                     row.getString("email"),
                     Set.of(row.getString("scopes").split(" ")),
                     row.getString("resource"),
-                    AggregateRow.instant(row, "created_at"), AggregateRow.instant(row, "expires_at"),
+                    AggregateRow.instant(row, "created_at"),
+                    AggregateRow.instant(row, "expires_at"),
                     row.getBoolean("revoked"),
                     row.getBoolean("operator"),
                     row.getBoolean("disabled"));
@@ -76,12 +78,17 @@ public final class TokenAuthenticator implements Authenticator {
 
     private record UserToken(Caller caller, Instant createdAt) {}
 
-private final StateReader state; private final CredentialRules rules;
+    private final StateReader state;
+    private final CredentialRules rules;
     private final Clock clock;
     private final BiFunction<Handle, String, List<HeldGrant>> grantsOfUser;
 
     public TokenAuthenticator(
-            StateReader state, Clock clock, BiFunction<Handle, String, List<HeldGrant>> grantsOfUser, CredentialRules rules) { this.rules = rules;
+            StateReader state,
+            Clock clock,
+            BiFunction<Handle, String, List<HeldGrant>> grantsOfUser,
+            CredentialRules rules) {
+        this.rules = rules;
         this.grantsOfUser = grantsOfUser;
         this.state = state;
         this.clock = clock;
@@ -162,7 +169,8 @@ private final StateReader state; private final CredentialRules rules;
 
     private Caller ofUser(JsonNode content, @Nullable Instant end, Caller.@Nullable SignIn session) {
         String tokenId = content.path("token_id").asText();
-        UserToken token = state.read(handle -> { Row row = find(handle, tokenId).orElseThrow(() -> refusal(ErrorCode.UNAUTHORIZED, "the token is unknown"));
+        UserToken token = state.read(handle -> {
+            Row row = find(handle, tokenId).orElseThrow(() -> refusal(ErrorCode.UNAUTHORIZED, "the token is unknown"));
             if (row.revoked()) {
                 throw refusal(ErrorCode.TOKEN_REVOKED, "the token was revoked");
             }
@@ -175,7 +183,8 @@ private final StateReader state; private final CredentialRules rules;
             Memberships memberships = memberships(handle, row.userId(), row.email());
             List<HeldGrant> grants = grantsOfUser.apply(handle, row.userId());
             grants.forEach(memberships::add);
-            Caller caller = new Caller(new Actor("user", row.userId()),
+            Caller caller = new Caller(
+                    new Actor("user", row.userId()),
                     tokenId,
                     row.scopes(),
                     row.operator(),
@@ -183,8 +192,12 @@ private final StateReader state; private final CredentialRules rules;
                     memberships.roles(),
                     binding(handle, row.resource()),
                     end == null || row.expiresAt().isBefore(end) ? row.expiresAt() : end,
-                    session, grants, Map.of()); return new UserToken(caller, row.createdAt()); });
-return token.caller().barredFrom(rules.check(token.caller(), token.createdAt()));
+                    session,
+                    grants,
+                    Map.of());
+            return new UserToken(caller, row.createdAt());
+        });
+        return token.caller().barredFrom(rules.check(token.caller(), token.createdAt()));
     }
 
     /** The scopes are those granted to the token, limited to those that the principal still has. */
@@ -207,7 +220,8 @@ return token.caller().barredFrom(rules.check(token.caller(), token.createdAt()))
                     binding(handle, row.resource()),
                     end,
                     null,
-                    List.of(), Map.of());
+                    List.of(),
+                    Map.of());
         });
     }
 

@@ -36,9 +36,11 @@ final class ApprovalHtml {
     private ApprovalHtml() {}
 
     /** @param providers the names of the identity providers, whose sign-in runs in the console */
-static String signIn(String code, String problem, List<String> providers) {
-String links = providers.stream().map(name -> "<p><a href=\"/sso/%1$s?device=%2$s\">Sign in with %1$s</a></p>"
-  .formatted(escape(name), URLEncoder.encode(code, StandardCharsets.UTF_8))).collect(Collectors.joining());
+    static String signIn(String code, String problem, List<String> providers) {
+        String links = providers.stream()
+                .map(name -> "<p><a href=\"/sso/%1$s?device=%2$s\">Sign in with %1$s</a></p>"
+                        .formatted(escape(name), URLEncoder.encode(code, StandardCharsets.UTF_8)))
+                .collect(Collectors.joining());
         return page("Sign in", problem(problem) + """
                 <p>Sign in to review the request from the application that shows this code.</p>
                 %s<form method="post" action="/device/sign-in">

@@ -56,7 +56,8 @@ final class ApprovalPage implements HttpService {
             "Cache-Control", "no-store");
 
     private final DeviceFlow flow;
-    private final SignIns signIns; private final Supplier<List<String>> providers;
+    private final SignIns signIns;
+    private final Supplier<List<String>> providers;
     private final Authenticator authenticator;
     private final Users users;
     private final RateLimiter limiter;
@@ -66,7 +67,8 @@ final class ApprovalPage implements HttpService {
 
     ApprovalPage(
             DeviceFlow flow,
-            SignIns signIns, Supplier<List<String>> providers,
+            SignIns signIns,
+            Supplier<List<String>> providers,
             Authenticator authenticator,
             Users users,
             RateLimiter limiter,
@@ -74,7 +76,8 @@ final class ApprovalPage implements HttpService {
             Clock clock,
             boolean tls) {
         this.flow = flow;
-        this.signIns = signIns; this.providers = providers;
+        this.signIns = signIns;
+        this.providers = providers;
         this.authenticator = authenticator;
         this.users = users;
         this.limiter = limiter;
@@ -193,9 +196,11 @@ final class ApprovalPage implements HttpService {
         send(response, 200, ApprovalHtml.done(approve));
     }
 
-    private String signInForm(String code, String problem) { return ApprovalHtml.signIn(code, problem, providers.get()); }
+    private String signInForm(String code, String problem) {
+        return ApprovalHtml.signIn(code, problem, providers.get());
+    }
 
-private Optional<Caller> caller(ServerRequest request) {
+    private Optional<Caller> caller(ServerRequest request) {
         String prefix = Gatekeeper.COOKIE + "=";
         for (String pair : header(request, "Cookie").split(";")) {
             if (pair.strip().startsWith(prefix)) {

@@ -30,7 +30,8 @@ public final class DeviceFeature implements Feature {
             KeyWrapper keys,
             Tokens tokens,
             Users users,
-            SignIns signIns, Supplier<List<String>> ssoProviders,
+            SignIns signIns,
+            Supplier<List<String>> ssoProviders,
             AuthWrites writes,
             Authenticator authenticator,
             RateLimiter limiter,
@@ -53,7 +54,15 @@ public final class DeviceFeature implements Feature {
                 new DeviceGrants(w.state(), w.random()), families, w.users(), w.writes(), w.clock(), w.random());
         this.handlers = new DeviceHandlers(flow, families, w.clock(), w.tls());
         this.page = new ApprovalPage(
-                flow, w.signIns(), w.ssoProviders(), w.authenticator(), w.users(), w.limiter(), w.limits(), w.clock(), w.tls());
+                flow,
+                w.signIns(),
+                w.ssoProviders(),
+                w.authenticator(),
+                w.users(),
+                w.limiter(),
+                w.limits(),
+                w.clock(),
+                w.tls());
     }
 
     @Override

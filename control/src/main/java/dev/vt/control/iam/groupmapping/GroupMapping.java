@@ -13,18 +13,52 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** Gives the members of a provider's group a role on a resource. */
-public record GroupMapping(@JsonUnwrapped AggregateRow row, String providerId, String provider, String group, String role,
-  @Doc("The id of the org, or of a project, app, environment or site.") String resource) implements Resource {
- static final ResourceType<GroupMapping> TYPE = new ResourceType<>("group_mapping", "gmap", Scope.ORG,
-  AggregateTable.of("group_mappings", "provider_id text COLLATE \"C\" NOT NULL", "provider text NOT NULL", "group_name text NOT NULL", "role text NOT NULL", "resource text NOT NULL").indexedBy("provider_id"), GroupMapping::of, GroupMapping.class);
+public record GroupMapping(
+        @JsonUnwrapped AggregateRow row,
+        String providerId,
+        String provider,
+        String group,
+        String role,
 
- static GroupMapping of(ResultSet row) throws SQLException {
-  return new GroupMapping(AggregateRow.of(row), row.getString("provider_id"), row.getString("provider"), row.getString("group_name"), row.getString("role"), row.getString("resource"));
- }
+        @Doc("The id of the org, or of a project, app, environment or site.")
+        String resource)
+        implements Resource {
+    static final ResourceType<GroupMapping> TYPE = new ResourceType<>(
+            "group_mapping",
+            "gmap",
+            Scope.ORG,
+            AggregateTable.of(
+                            "group_mappings",
+                            "provider_id text COLLATE \"C\" NOT NULL",
+                            "provider text NOT NULL",
+                            "group_name text NOT NULL",
+                            "role text NOT NULL",
+                            "resource text NOT NULL")
+                    .indexedBy("provider_id"),
+            GroupMapping::of,
+            GroupMapping.class);
 
- @Override public String name() { return group; }
+    static GroupMapping of(ResultSet row) throws SQLException {
+        return new GroupMapping(
+                AggregateRow.of(row),
+                row.getString("provider_id"),
+                row.getString("provider"),
+                row.getString("group_name"),
+                row.getString("role"),
+                row.getString("resource"));
+    }
 
- @Override public AggregateKey key() { return TYPE.key(id()); }
+    @Override
+    public String name() {
+        return group;
+    }
 
- boolean matches(List<String> groups) { return !row.deleted() && groups.contains(group); }
+    @Override
+    public AggregateKey key() {
+        return TYPE.key(id());
+    }
+
+    boolean matches(List<String> groups) {
+        return !row.deleted() && groups.contains(group);
+    }
 }

@@ -12,12 +12,26 @@ import java.sql.SQLException;
 
 /** A row of the view {@code org_policies}. An org has one from the first change of its policy. */
 record StoredPolicy(AggregateRow row, OrgPolicy rules) implements Resource {
- static final ResourceType<StoredPolicy> TYPE = new ResourceType<>("org_policy", "opol", Scope.ORG, AggregateTable.of("org_policies", "rules text NOT NULL").indexedBy("org_id"), StoredPolicy::of, StoredPolicy.class);
- static final String NAME = "rules";
+    static final ResourceType<StoredPolicy> TYPE = new ResourceType<>(
+            "org_policy",
+            "opol",
+            Scope.ORG,
+            AggregateTable.of("org_policies", "rules text NOT NULL").indexedBy("org_id"),
+            StoredPolicy::of,
+            StoredPolicy.class);
+    static final String NAME = "rules";
 
- static StoredPolicy of(ResultSet row) throws SQLException { return new StoredPolicy(AggregateRow.of(row), JsonColumns.read(row, "rules", OrgPolicy.class)); }
+    static StoredPolicy of(ResultSet row) throws SQLException {
+        return new StoredPolicy(AggregateRow.of(row), JsonColumns.read(row, "rules", OrgPolicy.class));
+    }
 
- @Override public String name() { return NAME; }
+    @Override
+    public String name() {
+        return NAME;
+    }
 
- @Override public AggregateKey key() { return TYPE.key(id()); }
+    @Override
+    public AggregateKey key() {
+        return TYPE.key(id());
+    }
 }

@@ -132,7 +132,8 @@ final class SessionHandlers {
 
     /** Returns the response that identifies the user and sets the new session cookie. */
     static Reply answer(User user, Sessions.Opened session) {
-        ObjectNode out = RecordJson.write(new SessionResponse(user.id(), user.email(), session.csrfToken(), session.expiresAt()));
+        ObjectNode out = RecordJson.write(
+                new SessionResponse(user.id(), user.email(), session.csrfToken(), session.expiresAt()));
         return Reply.ok(out).withHeader("Set-Cookie", session.setCookie());
     }
 

@@ -91,13 +91,13 @@ public final class Sessions implements Gatekeeper.SessionUse {
     }
 
     /** Replaces the session's cookie and sets its authentication time. */
-public Opened replaceCookie(Draft draft, Caller caller, Caller.SignIn session, Instant authenticatedAt) {
+    public Opened replaceCookie(Draft draft, Caller caller, Caller.SignIn session, Instant authenticatedAt) {
         draft.require(new Precondition.Side(Credentials.KIND, session.key(), version(session)))
                 .side(new SideOperation.Delete(Credentials.KIND, session.key()));
-        return store(draft, caller.tokenId(), authenticatedAt,  caller.expiresAt());
+        return store(draft, caller.tokenId(), authenticatedAt, caller.expiresAt());
     }
 
-    private Opened store(Draft draft, String tokenId, Instant authenticatedAt,  Instant end) {
+    private Opened store(Draft draft, String tokenId, Instant authenticatedAt, Instant end) {
         String cookie = TokenSecrets.next(TokenSecrets.SESSION, random);
         draft.side(Credentials.store(
                 cookie,

@@ -44,10 +44,10 @@ public final class SignIns {
     private final LoginGuard codes;
 
     private final Authenticators authenticators;
-private final Predicate<String> usesSso;
+    private final Predicate<String> usesSso;
 
     /** @param usesSso whether the user with this id is linked to an identity provider */
-public SignIns(
+    public SignIns(
             Users users,
             Passwords passwords,
             Authenticators authenticators,
@@ -55,7 +55,9 @@ public SignIns(
             Tokens tokens,
             AuthWrites writes,
             DenyAudits denials,
-            Predicate<String> usesSso, Clock clock) { this.usesSso = usesSso;
+            Predicate<String> usesSso,
+            Clock clock) {
+        this.usesSso = usesSso;
         this.authenticators = authenticators;
         this.users = users;
         this.passwords = passwords;
@@ -99,7 +101,7 @@ public SignIns(
         return open(action, user, code, client, draft -> {
             consumeProof.accept(draft);
             Instant authenticatedAt = authenticators.required(user.id()) ? draft.now() : Instant.EPOCH;
-            return sessions.open(draft, authenticatedAt,  holder.expiresAt());
+            return sessions.open(draft, authenticatedAt, holder.expiresAt());
         });
     }
 
@@ -166,21 +168,26 @@ public SignIns(
             deny(action, user, ErrorCode.USER_DISABLED, client);
             throw new ProblemException(Problem.of(ErrorCode.USER_DISABLED, "the user is disabled"));
         }
-        if (signsInAtProvider(known)) { deny(action, user, ErrorCode.SSO_REQUIRED, client); }
-requireLocalSignIn(known);
-return known;
+        if (signsInAtProvider(known)) {
+            deny(action, user, ErrorCode.SSO_REQUIRED, client);
+        }
+        requireLocalSignIn(known);
+        return known;
     }
 
-/** @throws ProblemException {@code sso_required} if the user's password and second factor are the provider's */
-void requireLocalSignIn(User user) {
- if (signsInAtProvider(user)) {
-  throw new ProblemException(Problem.of(ErrorCode.SSO_REQUIRED, "this account signs in at its identity provider")
-    .withHint("choose the provider on the sign-in page"));
- }
-}
+    /** @throws ProblemException {@code sso_required} if the user's password and second factor are the provider's */
+    void requireLocalSignIn(User user) {
+        if (signsInAtProvider(user)) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.SSO_REQUIRED, "this account signs in at its identity provider")
+                            .withHint("choose the provider on the sign-in page"));
+        }
+    }
 
-/** Operators keep their password, so that they can repair the settings of a provider. */
-private boolean signsInAtProvider(User user) { return !user.operator() && usesSso.test(user.id()); }
+    /** Operators keep their password, so that they can repair the settings of a provider. */
+    private boolean signsInAtProvider(User user) {
+        return !user.operator() && usesSso.test(user.id());
+    }
 
     /** The submitted email address is not recorded, because it could be any text. */
     private void deny(String action, Optional<User> user, ErrorCode code, Client client) {

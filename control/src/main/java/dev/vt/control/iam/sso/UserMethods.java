@@ -10,4 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param secondFactor whether each of them has one
  */
 @Ref("SignInMethods")
-public record UserMethods(boolean password, @Doc("The name of the linked identity provider.") @Nullable String provider, boolean secondFactor) {}
+public record UserMethods(
+        boolean password,
+
+        @Doc("The name of the linked identity provider.") @Nullable
+        String provider,
+
+        boolean secondFactor) {}

@@ -116,12 +116,16 @@ public final class Tokens {
     }
 
     /** Returns when the oldest of the user's valid tokens was created. */
-public Optional<Instant> oldestCreatedAt(String userId, Instant now) {
- return state.read(handle -> handle.select("SELECT * FROM tokens WHERE user_id = ? AND deleted_at IS NULL AND expires_at > ? ORDER BY id LIMIT 1", userId, now.atOffset(ZoneOffset.UTC))
-  .map((row, _) -> Token.of(row).row().createdAt()).findOne());
-}
+    public Optional<Instant> oldestCreatedAt(String userId, Instant now) {
+        return state.read(handle -> handle.select(
+                        "SELECT * FROM tokens WHERE user_id = ? AND deleted_at IS NULL AND expires_at > ? ORDER BY id LIMIT 1",
+                        userId,
+                        now.atOffset(ZoneOffset.UTC))
+                .map((row, _) -> Token.of(row).row().createdAt())
+                .findOne());
+    }
 
-/** Returns the id of the token's user. */
+    /** Returns the id of the token's user. */
     public Optional<String> ownerOf(String tokenId) {
         return state.read(handle -> handle.createQuery("SELECT user_id FROM tokens WHERE id = :id")
                 .bind("id", tokenId)

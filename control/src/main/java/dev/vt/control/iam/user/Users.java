@@ -67,13 +67,13 @@ public final class Users {
     }
 
     /** Adds a user on their first single sign-on. A group mapping stands for the invitation. */
-public static void addFromProvider(Draft draft, String userId, String email, @Nullable String displayName) {
- draft.expect(User.key(userId), 0);
- claimEmail(draft, userId, email);
- draft.append(encode(userId, new UserEvent.Created(email, displayName, false, "invite")));
-}
+    public static void addFromProvider(Draft draft, String userId, String email, @Nullable String displayName) {
+        draft.expect(User.key(userId), 0);
+        claimEmail(draft, userId, email);
+        draft.append(encode(userId, new UserEvent.Created(email, displayName, false, "invite")));
+    }
 
-/** Enables the user and makes them an operator. */
+    /** Enables the user and makes them an operator. */
     public static void recover(Draft draft, User user) {
         draft.expect(user.key(), user.row().resourceVersion());
         draft.decided(

@@ -239,10 +239,14 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
     }
 
     private ReleaseImages resolve(Call call, String reference, long memory, long disk) {
-        return ReleaseImages.resolve(
+        ReleaseImages images = ReleaseImages.resolve(
                 reference,
                 PostgresManifest.of(memory, disk),
                 each -> services.apps().images.resolve(call.org(), each));
+        if (!reference.equals(services.config().get().postgres().image())) {
+            services.deploy().requireAllowed(call.org().orgId(), images);
+        }
+        return images;
     }
 
     private ReleaseImages images(Database database) {

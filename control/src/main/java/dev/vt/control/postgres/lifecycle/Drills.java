@@ -31,7 +31,11 @@ public record Drills(Services services) {
         String unique = draft.newId("drill");
         String name = "drill-" + unique.substring(unique.length() - 10);
         String id = Creation.copyOf(
-                        services, source, name, new Database.Origin(source.id(), window.until(), false, true, false), true)
+                        services,
+                        source,
+                        name,
+                        new Database.Origin(source.id(), window.until(), false, true, false),
+                        true)
                 .addTo(draft, services);
         Databases.edit(draft, source).update(new DatabaseEvent.DrillChanged(Database.Run.started(id, draft.now())));
     }

@@ -1,7 +1,5 @@
 package dev.vt.control.previews.preview;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.apps.env.Env;
@@ -24,10 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Prepares, deploys, expires and deletes previews. Runs on its reconciler thread only. */
 final class PreviewReconciler implements Reconciler {
-private static final Logger log = LoggerFactory.getLogger(PreviewReconciler.class);
+    private static final Logger log = LoggerFactory.getLogger(PreviewReconciler.class);
     private static final Duration BUSY_PERIOD = Duration.ofSeconds(1);
     private static final Duration IDLE_PERIOD = Duration.ofSeconds(15);
 
@@ -73,9 +73,9 @@ private static final Logger log = LoggerFactory.getLogger(PreviewReconciler.clas
             } catch (ProblemException e) {
                 problems.add(preview.id() + ": " + e.problem().detail());
             } catch (RuntimeException e) {
-// The other previews must still expire.
-log.error("cannot reconcile a preview preview={}", preview.id(), e);
-}
+                // The other previews must still expire.
+                log.error("cannot reconcile a preview preview={}", preview.id(), e);
+            }
         }
         return new ReconcileReport(all.size(), changes, problems);
     }
@@ -171,7 +171,8 @@ log.error("cannot reconcile a preview preview={}", preview.id(), e);
         if (!services.volumes().ownedOrAttached(preview.envId()).isEmpty()) {
             commit(draft -> {
                 if (services.sharedVolume(preview).isEmpty()) {
-services.volumes().release(draft, services.env(preview), true); }
+                    services.volumes().release(draft, services.env(preview), true);
+                }
             });
             return;
         }

@@ -1,12 +1,12 @@
 package dev.vt.control.previews.preview;
 
-import java.util.Set;
-import java.util.stream.Collectors;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads previews. Thread-safe. */
 public final class Previews extends ResourceQueries<Preview> {
@@ -14,9 +14,11 @@ public final class Previews extends ResourceQueries<Preview> {
         super(state, Preview.TYPE);
     }
 
-    public Set<String> envIds() { return live().stream().map(Preview::envId).collect(Collectors.toSet()); }
+    public Set<String> envIds() {
+        return live().stream().map(Preview::envId).collect(Collectors.toSet());
+    }
 
-List<Preview> live() {
+    List<Preview> live() {
         return select("deleted_at IS NULL");
     }
 

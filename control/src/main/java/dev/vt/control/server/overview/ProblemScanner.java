@@ -1,6 +1,5 @@
 package dev.vt.control.server.overview;
 
-import dev.vt.control.previews.preview.Previews;
 import dev.vt.control.alerts.alert.AlertProblem;
 import dev.vt.control.alerts.alert.ProblemScan;
 import dev.vt.control.apps.AppsDomain;
@@ -11,6 +10,7 @@ import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.previews.preview.Previews;
 import dev.vt.eventlog.Owner;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,12 +38,14 @@ public final class ProblemScanner {
         Targets targets = new Targets(state, apps);
         List<ProblemScan.Finding> findings = new ArrayList<>();
         Set<String> unreadable = new HashSet<>();
-// A broken branch is no incident; its CI job reports it.
-Set<String> previews = new Previews(state).envIds();
+        // A broken branch is no incident; its CI job reports it.
+        Set<String> previews = new Previews(state).envIds();
         for (OverviewSource source : sources) {
             if (source instanceof OverviewSource.Problems problems) {
                 try {
-                    findings.addAll(problems.read().apply(_ -> true).stream().filter(problem -> !(problem.subject().owner().envId() instanceof String env && previews.contains(env)))
+                    findings.addAll(problems.read().apply(_ -> true).stream()
+                            .filter(problem -> !(problem.subject().owner().envId() instanceof String env
+                                    && previews.contains(env)))
                             .flatMap(problem ->
                                     targets
                                             .of(problem.subject())

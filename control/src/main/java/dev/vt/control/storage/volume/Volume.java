@@ -30,8 +30,8 @@ public record Volume(
     /** The reason code of a volume that was resized while in use, until its node reports the outcome. */
     public static final String GROWTH_PENDING = "volume_growth_pending";
 
-/** The reason with which a node reports that a volume grows only at the next start. */
-public static final String RESTART_REQUIRED = "volume_restart_required";
+    /** The reason with which a node reports that a volume grows only at the next start. */
+    public static final String RESTART_REQUIRED = "volume_restart_required";
 
     static Volume of(ResultSet row, @Nullable Attachment attachment) throws SQLException {
         return new Volume(

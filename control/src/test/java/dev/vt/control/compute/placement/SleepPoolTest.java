@@ -48,7 +48,9 @@ class SleepPoolTest {
             await(
                     "the smaller pool leaves memory for the fourth",
                     () -> node.running().size() == 16);
-            assertThat(requireNonNull(node.plan()).sleepPoolBytes()).as("the largest instance").isEqualTo(1L << 30);
+            assertThat(requireNonNull(node.plan()).sleepPoolBytes())
+                    .as("the largest instance")
+                    .isEqualTo(1L << 30);
         }
     }
 
@@ -58,7 +60,12 @@ class SleepPoolTest {
         try (TestNode node = TestNode.on(server, "worker")) {
             shop.deployed("one", "schema_version = 'v1'\n" + process("idle", 1, "5m"));
             await("an instance", () -> node.running().size() == 1);
-            assertThat(requireNonNull(requireNonNull(node.plan()).instances().getFirst().workload()).lifecycle().sleepAfterS())
+            assertThat(requireNonNull(requireNonNull(node.plan())
+                                    .instances()
+                                    .getFirst()
+                                    .workload())
+                            .lifecycle()
+                            .sleepAfterS())
                     .isEqualTo(300);
             String sleep = """
                     {"state": "sleeping", "since": "2026-01-01T00:06:00Z", "after_seconds": 300, "wakes": 1, "last_wake":

@@ -93,7 +93,8 @@ class CallerCacheTest {
                     null,
                     clock.instant().plus(Duration.ofMinutes(15)),
                     session,
-                    List.of(), Map.of());
+                    List.of(),
+                    Map.of());
         }
     }
 

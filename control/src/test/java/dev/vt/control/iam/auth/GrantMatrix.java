@@ -35,7 +35,14 @@ final class GrantMatrix {
     private static final String EMAIL = "guest@example.com";
     private static final List<String> KINDS = List.of("project", "app", "env", "site");
     private static final Set<String> CUSTOM = Set.of(
-            "orgs:read", "projects:read", "apps:read", "envs:read", "sites:read", "deploys:write", "sites:login", "billing:read");
+            "orgs:read",
+            "projects:read",
+            "apps:read",
+            "envs:read",
+            "sites:read",
+            "deploys:write",
+            "sites:login",
+            "billing:read");
 
     private final TestServer server;
     private final Map<String, String> ids;

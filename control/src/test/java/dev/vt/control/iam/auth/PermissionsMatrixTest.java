@@ -76,7 +76,8 @@ class PermissionsMatrixTest {
 
     /** The resource types that are created from their golden event, with the prefixes of their ids. */
     private static final Map<String, String> ID_PREFIXES = Map.ofEntries(
-            Map.entry("task", "task"), Map.entry("deploy_approval", "appr"),
+            Map.entry("task", "task"),
+            Map.entry("deploy_approval", "appr"),
             Map.entry("database", "pg"),
             Map.entry("preview", "prv"),
             Map.entry("volume", "vol"),
@@ -88,7 +89,8 @@ class PermissionsMatrixTest {
 
     /** Likewise, for the types that belong to the org itself. */
     private static final Map<String, String> ORG_ID_PREFIXES = Map.ofEntries(
-            Map.entry("alert", "alrt"), Map.entry("group_mapping", "gmap"),
+            Map.entry("alert", "alrt"),
+            Map.entry("group_mapping", "gmap"),
             Map.entry("alert_channel", "achn"),
             Map.entry("trust_rule", "trust"),
             Map.entry("site_host", "shost"),

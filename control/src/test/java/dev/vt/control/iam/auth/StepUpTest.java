@@ -33,7 +33,7 @@ class StepUpTest {
     private static final Pattern LISTED = Pattern.compile(
             "(members|users|service_principals|enrollment_tokens|servers|cluster\\.(authority|gossip_keys)|auth\\.totp)\\..*"
                     + "|config\\.(set|rollback)|(tokens|cli_sessions)\\.create|auth\\.device\\.decide|(nodes|edges)\\.revoke|nodes\\.delete|orgs\\.delete|secrets\\.export"
-+ "|(roles|grants|access_reviews|sso_providers|sso_identities|group_mappings)\\..*|auth\\.sso\\.link|org_policy\\.set|deploy_approvals\\.(approve|override)");
+                    + "|(roles|grants|access_reviews|sso_providers|sso_identities|group_mappings)\\..*|auth\\.sso\\.link|org_policy\\.set|deploy_approvals\\.(approve|override)");
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([^}]*)}");
     private static final String EMAIL = "ada@example.com";
@@ -71,7 +71,15 @@ class StepUpTest {
                 "user_id",
                 all.userId(),
                 "env_id",
-                Shop.on(server).envId(), "role_id", sample("role", "role"), "grant_id", sample("grant", "grant"), "group_mapping_id", sample("group_mapping", "gmap"), "deploy_approval_id", sample("deploy_approval", "appr"));
+                Shop.on(server).envId(),
+                "role_id",
+                sample("role", "role"),
+                "grant_id",
+                sample("grant", "grant"),
+                "group_mapping_id",
+                sample("group_mapping", "gmap"),
+                "deploy_approval_id",
+                sample("deploy_approval", "appr"));
         server.advance(Duration.ofMinutes(11));
 
         List<Endpoint> asking = server.control().endpoints().stream()
@@ -92,15 +100,19 @@ class StepUpTest {
     }
 
     /** Creates a resource of the org from its golden event. */
-private String sample(String type, String idPrefix) {
- String id = idPrefix + "_" + "1".repeat(26);
- String created = type + ".created";
- NewEvent event = new NewEvent(new AggregateKey(type, id), created, Owner.org(server.orgId()), PermissionsMatrixTest.sample(type, created));
- server.control().system().asSystem("test", draft -> draft.append(event));
- return id;
-}
+    private String sample(String type, String idPrefix) {
+        String id = idPrefix + "_" + "1".repeat(26);
+        String created = type + ".created";
+        NewEvent event = new NewEvent(
+                new AggregateKey(type, id),
+                created,
+                Owner.org(server.orgId()),
+                PermissionsMatrixTest.sample(type, created));
+        server.control().system().asSystem("test", draft -> draft.append(event));
+        return id;
+    }
 
-private String member() {
+    private String member() {
         return server.operator()
                 .get("/v1/orgs/" + server.orgId() + "/members")
                 .json()

@@ -181,11 +181,13 @@ class SignInLinkTest {
 
     @Test
     void aUserWithoutAPasswordDoesNotSkipStepUp() {
-TestClient session = session(redeem(link(server.operator())));
+        TestClient session = session(redeem(link(server.operator())));
 
-assertThat(createToken(session, Duration.ofDays(1)).code()).isEqualTo("step_up_required");
-assertThat(session.send("POST", "/v1/auth/totp", null).code()).isEqualTo("step_up_required");
-assertThat(session.send("POST", "/v1/cli-sessions", null).code()).isEqualTo("step_up_required");
-assertThat(session.post("/v1/auth/step-up", Json.object().put("password", "")).code()).isEqualTo("invalid_credentials");
+        assertThat(createToken(session, Duration.ofDays(1)).code()).isEqualTo("step_up_required");
+        assertThat(session.send("POST", "/v1/auth/totp", null).code()).isEqualTo("step_up_required");
+        assertThat(session.send("POST", "/v1/cli-sessions", null).code()).isEqualTo("step_up_required");
+        assertThat(session.post("/v1/auth/step-up", Json.object().put("password", ""))
+                        .code())
+                .isEqualTo("invalid_credentials");
     }
 }

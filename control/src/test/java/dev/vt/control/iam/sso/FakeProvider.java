@@ -28,70 +28,109 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** An OpenID Connect provider on the loopback interface. Each code and refresh token works once. Thread-safe. */
 final class FakeProvider implements AutoCloseable {
- enum Mode { NORMAL, DOWN, WRONG_CLIENT_SECRET, FOREIGN_KEY, UNSIGNED }
+    enum Mode {
+        NORMAL,
+        DOWN,
+        WRONG_CLIENT_SECRET,
+        FOREIGN_KEY,
+        UNSIGNED
+    }
 
- private record Issued(String subject, String nonce) {}
+    private record Issued(String subject, String nonce) {}
 
- /** The claims of the enabled users, by subject. */
- final Map<String, Map<String, Object>> users = new ConcurrentHashMap<>();
+    /** The claims of the enabled users, by subject. */
+    final Map<String, Map<String, Object>> users = new ConcurrentHashMap<>();
 
- volatile Mode mode = Mode.NORMAL;
+    volatile Mode mode = Mode.NORMAL;
 
- private final Map<String, Issued> grants = new ConcurrentHashMap<>();
- private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
- private final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    private final Map<String, Issued> grants = new ConcurrentHashMap<>();
+    private final ECKey key = new ECKeyGenerator(Curve.P_256).generate();
+    private final HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
 
- FakeProvider() throws IOException, JOSEException {
-  String metadata = """
+    FakeProvider() throws IOException, JOSEException {
+        String metadata = """
                 {"issuer":"@","authorization_endpoint":"@/auth","token_endpoint":"@/token","jwks_uri":"@/keys",
                  "subject_types_supported":["public"]}""".replace("@", issuer());
-  http.createContext("/.well-known", exchange -> respond(exchange, mode == Mode.DOWN ? 503 : 200, metadata));
-  http.createContext("/keys", exchange -> respond(exchange, 200, new JWKSet(key).toString()));
-  http.createContext("/token", this::token);
-  http.start();
- }
+        http.createContext("/.well-known", exchange -> respond(exchange, mode == Mode.DOWN ? 503 : 200, metadata));
+        http.createContext("/keys", exchange -> respond(exchange, 200, new JWKSet(key).toString()));
+        http.createContext("/token", this::token);
+        http.start();
+    }
 
- String issuer() { return "http://127.0.0.1:" + http.getAddress().getPort(); }
+    String issuer() {
+        return "http://127.0.0.1:" + http.getAddress().getPort();
+    }
 
- /** Signs a user in at the authorization URL, and returns the code. */
- String authorize(String url, String subject) { return issue(new Issued(subject, parameter(URI.create(url).getRawQuery(), "nonce"))); }
+    /** Signs a user in at the authorization URL, and returns the code. */
+    String authorize(String url, String subject) {
+        return issue(new Issued(subject, parameter(URI.create(url).getRawQuery(), "nonce")));
+    }
 
- private String issue(Issued issued) {
-  String secret = "provider-secret-" + UUID.randomUUID();
-  grants.put(secret, issued);
-  return secret;
- }
+    private String issue(Issued issued) {
+        String secret = "provider-secret-" + UUID.randomUUID();
+        grants.put(secret, issued);
+        return secret;
+    }
 
- private void token(HttpExchange exchange) throws IOException {
-  if (mode == Mode.WRONG_CLIENT_SECRET) { respond(exchange, 401, "{\"error\":\"invalid_client\"}"); return; }
-  String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-  Issued issued = grants.remove(parameter(form, "code") + parameter(form, "refresh_token"));
-  Map<String, Object> user = issued == null ? null : users.get(issued.subject());
-  if (issued == null || user == null) { respond(exchange, 400, "{\"error\":\"invalid_grant\"}"); return; }
-  long now = Instant.now().getEpochSecond();
-  JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder().issuer(issuer()).audience("vt").subject(issued.subject()).claim("nonce", issued.nonce()).claim("iat", now).claim("exp", now + 300);
-  user.forEach(claims::claim);
-  respond(exchange, 200, Json.object().put("token_type", "Bearer").put("access_token", "unused").put("refresh_token", issue(issued)).put("id_token", sign(claims.build())).toString());
- }
+    private void token(HttpExchange exchange) throws IOException {
+        if (mode == Mode.WRONG_CLIENT_SECRET) {
+            respond(exchange, 401, "{\"error\":\"invalid_client\"}");
+            return;
+        }
+        String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        Issued issued = grants.remove(parameter(form, "code") + parameter(form, "refresh_token"));
+        Map<String, Object> user = issued == null ? null : users.get(issued.subject());
+        if (issued == null || user == null) {
+            respond(exchange, 400, "{\"error\":\"invalid_grant\"}");
+            return;
+        }
+        long now = Instant.now().getEpochSecond();
+        JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder()
+                .issuer(issuer())
+                .audience("vt")
+                .subject(issued.subject())
+                .claim("nonce", issued.nonce())
+                .claim("iat", now)
+                .claim("exp", now + 300);
+        user.forEach(claims::claim);
+        respond(
+                exchange,
+                200,
+                Json.object()
+                        .put("token_type", "Bearer")
+                        .put("access_token", "unused")
+                        .put("refresh_token", issue(issued))
+                        .put("id_token", sign(claims.build()))
+                        .toString());
+    }
 
- private String sign(JWTClaimsSet claims) throws IOException {
-  if (mode == Mode.UNSIGNED) { return new PlainJWT(claims).serialize(); }
-  try {
-   SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.ES256), claims);
-   token.sign(new ECDSASigner(mode == Mode.FOREIGN_KEY ? new ECKeyGenerator(Curve.P_256).generate() : key));
-   return token.serialize();
-  } catch (JOSEException e) { throw new IOException(e); }
- }
+    private String sign(JWTClaimsSet claims) throws IOException {
+        if (mode == Mode.UNSIGNED) {
+            return new PlainJWT(claims).serialize();
+        }
+        try {
+            SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.ES256), claims);
+            token.sign(new ECDSASigner(mode == Mode.FOREIGN_KEY ? new ECKeyGenerator(Curve.P_256).generate() : key));
+            return token.serialize();
+        } catch (JOSEException e) {
+            throw new IOException(e);
+        }
+    }
 
- private static String parameter(String query, String name) { return URLUtils.parseParameters(query).getOrDefault(name, List.of("")).getFirst(); }
+    private static String parameter(String query, String name) {
+        return URLUtils.parseParameters(query).getOrDefault(name, List.of("")).getFirst();
+    }
 
- private static void respond(HttpExchange exchange, int status, String json) throws IOException {
-  try (exchange) {
-   exchange.getResponseHeaders().set("Content-Type", "application/json");
-   exchange.sendResponseHeaders(status, 0);
-   exchange.getResponseBody().write(json.getBytes(StandardCharsets.UTF_8));
-  }
- }
+    private static void respond(HttpExchange exchange, int status, String json) throws IOException {
+        try (exchange) {
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(json.getBytes(StandardCharsets.UTF_8));
+        }
+    }
 
- @Override public void close() { http.stop(0); }
+    @Override
+    public void close() {
+        http.stop(0);
+    }
 }

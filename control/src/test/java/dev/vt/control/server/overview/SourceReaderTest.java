@@ -55,7 +55,8 @@ class SourceReaderTest {
                 binding,
                 Instant.MAX,
                 null,
-                List.of(), Map.of());
+                List.of(),
+                Map.of());
     }
 
     private static ProblemList read(List<OverviewSource> sources, Caller caller) {
