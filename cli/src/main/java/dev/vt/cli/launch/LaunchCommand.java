@@ -9,8 +9,11 @@ import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.launch.Starters.Starter;
 import dev.vt.cli.launch.convert.Conversion;
 import dev.vt.cli.launch.convert.ImageFacts;
+import dev.vt.cli.launch.convert.PostgresService;
 import dev.vt.cli.launch.convert.SourceFile;
+import dev.vt.cli.output.Confirm;
 import dev.vt.cli.output.Receipt;
+import dev.vt.cli.output.Text;
 import dev.vt.manifest.Finding;
 import dev.vt.manifest.Hostnames;
 import dev.vt.manifest.ManifestResult;
@@ -73,6 +76,13 @@ final class LaunchCommand extends VtCommand {
             description = "Convert only this Compose service and those with its image (default: all)")
     private @Nullable String service;
 
+    @Option(
+            names = "--postgres",
+            paramLabel = "KIND",
+            description =
+                    "How to run the postgres service of a Compose file: managed or process (default: ask on a terminal, otherwise process)")
+    private @Nullable String postgres;
+
     @Option(names = "--name", paramLabel = "APP", description = "Name of the app (default: the name of the directory)")
     private @Nullable String name;
 
@@ -114,6 +124,9 @@ final class LaunchCommand extends VtCommand {
     }
 
     private LaunchReport fromStarter(Session session, Path directory, Starter template) throws IOException {
+        if (postgres != null) {
+            throw usage("--postgres requires a Compose file; specify it with --from");
+        }
         if (image == null && ImageBuild.defaultFile(directory).isEmpty()) {
             throw usage("specify --image, or run this in a directory with a Dockerfile, fly.toml or Compose file");
         }
@@ -140,6 +153,8 @@ final class LaunchCommand extends VtCommand {
                 List.of(),
                 List.of(),
                 defaults.warnings(),
+                null,
+                null,
                 next(target, gateOpen ? List.of() : List.of("confirm --none")));
     }
 
@@ -151,9 +166,10 @@ final class LaunchCommand extends VtCommand {
         String file = session.shell().workingDirectory().relativize(source).toString();
         // The server reads images only for an existing app, so the first conversion checks the file without them.
         Conversion draft = SourceFile.convert(
-                source, file, new SourceFile.Options(directory, service, port, _ -> ImageFacts.NONE));
+                source, file, new SourceFile.Options(directory, service, port, null, _ -> ImageFacts.NONE));
         String ref = image != null ? image : draft.image().orElse(null);
         requireValid(file, draft.manifest("app", "project", ref, "app.example.com"));
+        Optional<PostgresService> managed = managedService(session, file, draft);
         LaunchTarget target = LaunchTarget.create(
                 session, name, draft.appName().orElseGet(() -> LaunchDefaults.appName(session, directory, ref)));
         LaunchDefaults defaults = new LaunchDefaults(session);
@@ -161,24 +177,41 @@ final class LaunchCommand extends VtCommand {
         ImageFacts.Source images = each -> defaults.image(
                 target.app(), dockerfile, Objects.equals(each, draft.image().orElse(null)) ? ref : each);
         Conversion conversion =
-                SourceFile.convert(source, file, new SourceFile.Options(directory, service, port, images));
+                SourceFile.convert(source, file, new SourceFile.Options(directory, service, port, null, images));
         if (hostname != null && !conversion.servesHttp()) {
             throw usage("--hostname requires an HTTP port, and " + file + " has none; for a Compose file, add --port");
         }
+        LaunchDatabase database =
+                managed.map(replaced -> LaunchDatabase.create(target, replaced)).orElse(null);
+        if (database != null) {
+            conversion = SourceFile.convert(
+                    source, file, new SourceFile.Options(directory, service, port, database.host(), images));
+        }
         Map<String, byte[]> found = conversion.secretValues();
-        boolean stored = !found.isEmpty() && target.storeFirstSecrets(found);
+        // With a managed database, the secrets of an earlier launch would name the service that it replaces.
+        boolean stored = !found.isEmpty() && target.storeSecrets(found, /* overwrite= */ database != null);
+        if (database != null) {
+            database.attach();
+        }
         // Without any secrets, the first deploy is refused until the missing ones are set.
         List<String> secrets = new ArrayList<>();
         if (!conversion.missingSecrets().isEmpty()) {
             secrets.add("set " + String.join(" ", conversion.missingSecrets()));
-        } else if (found.isEmpty() && !target.confirmNoSecrets()) {
+        } else if (found.isEmpty() && database == null && !target.confirmNoSecrets()) {
             secrets.add("confirm --none");
         }
         String host = host(defaults, target, conversion.servesHttp());
         Path manifest = write(
                 directory,
                 conversion.manifest(target.app().str("name"), target.project().str("name"), ref, host));
-        List<String> warnings = new ArrayList<>(defaults.warnings());
+        List<String> warnings =
+                new ArrayList<>(defaults.warnings().stream().distinct().toList());
+        List<Receipt.Next> next = next(target, secrets);
+        if (database != null && conversion.needsDatabaseRole()) {
+            warnings.add("not every process can use " + PostgresService.URL_SECRET + "; create the role "
+                    + PostgresService.ROLE + " with the next command, and enter the value of POSTGRES_PASSWORD");
+            next.addFirst(database.createRole());
+        }
         if (!found.isEmpty() && !stored) {
             warnings.add("the environment already has secrets, so these were not stored: "
                     + String.join(", ", found.keySet()));
@@ -194,7 +227,37 @@ final class LaunchCommand extends VtCommand {
                 stored ? List.copyOf(found.keySet()) : List.of(),
                 conversion.skipped(),
                 warnings,
-                next(target, secrets));
+                database == null ? null : database.name(),
+                draft.postgres()
+                        .filter(_ -> postgres == null && !mayAsk(session))
+                        .map(LaunchCommand::managedHint)
+                        .orElse(null),
+                next);
+    }
+
+    /** Returns the service that the user wants managed PostgreSQL to replace. */
+    private Optional<PostgresService> managedService(Session session, String file, Conversion draft) {
+        if (postgres != null && draft.postgres().isEmpty()) {
+            throw usage(
+                    "--postgres does not apply: " + file + " has no service with the image postgres beside the app");
+        }
+        return draft.postgres()
+                .filter(found -> postgres != null
+                        ? postgres.equals("managed")
+                        : mayAsk(session)
+                                && Confirm.ask(
+                                        session,
+                                        "Replace the service " + Text.safe(found.name())
+                                                + " with managed PostgreSQL, which can be backed up continuously?"));
+    }
+
+    private static boolean mayAsk(Session session) {
+        return session.interactive() && !session.globals().yes;
+    }
+
+    private static String managedHint(PostgresService found) {
+        return "managed PostgreSQL can replace the service " + found.name()
+                + " and back it up continuously: before the first deploy, delete vt.toml and launch with --postgres managed";
     }
 
     /** Runs before anything is created. */
@@ -221,6 +284,9 @@ final class LaunchCommand extends VtCommand {
     }
 
     private void checkOptions(Starter template) {
+        if (postgres != null && !List.of("managed", "process").contains(postgres)) {
+            throw usage("--postgres must be managed or process, got '" + postgres + "'");
+        }
         if (image != null && !image.matches("[\\p{Graph}&&[^\"\\\\]]+")) {
             throw usage("--image must be an image reference, for example registry.example.com/shop:1");
         }

@@ -1,12 +1,14 @@
 package dev.vt.cli.launch;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.launch.convert.PostgresService;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param sources the file that was converted, then the others that were read; empty for a starter
  * @param secrets the names of the secrets that were stored
  * @param skipped the settings of that file that were not carried over
+ * @param database the name of the managed database that was attached, if any
  */
 record LaunchReport(
         LaunchTarget target,
@@ -25,6 +28,8 @@ record LaunchReport(
         List<String> secrets,
         List<String> skipped,
         List<String> warnings,
+        @Nullable String database,
+        @Nullable String hint,
         List<Receipt.Next> next) {
 
     void print(Session session) {
@@ -51,6 +56,8 @@ record LaunchReport(
         if (hostname != null) {
             item.put("url", "https://" + hostname);
         }
+        Optional.ofNullable(database).ifPresent(name -> item.put("database", name));
+        Optional.ofNullable(hint).ifPresent(text -> item.put("hint", text));
         if (!sources.isEmpty()) {
             item.put("source", sources.getFirst());
             item.put("secrets", secrets);
@@ -67,6 +74,9 @@ record LaunchReport(
                 session,
                 "manifest",
                 manifest + (sources.isEmpty() ? "" : ", converted from " + String.join(", ", sources)));
+        if (database != null) {
+            line(session, "database", database + ", attached as " + PostgresService.URL_SECRET);
+        }
         if (!secrets.isEmpty()) {
             line(session, "secrets", "stored " + String.join(", ", secrets));
         }
@@ -75,6 +85,7 @@ record LaunchReport(
         }
         skipped.forEach(setting -> line(session, "skipped", session.hint(setting)));
         warnings.forEach(warning -> line(session, "warning", warning));
+        Optional.ofNullable(hint).ifPresent(text -> line(session, "hint", text));
         next.forEach(step -> line(session, "next", session.hint(step.command())));
     }
 

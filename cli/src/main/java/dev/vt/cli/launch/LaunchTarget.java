@@ -66,9 +66,18 @@ record LaunchTarget(Session session, Doc project, Doc app, Doc env, boolean envI
         return true;
     }
 
-    /** Stores the secrets unless the environment has some, because a change would restart its instances. Returns whether it did. */
-    boolean storeFirstSecrets(Map<String, byte[]> values) {
-        if (!envIsNew && hasSecrets()) {
+    /** Returns whether instances may be running in the environment. */
+    boolean mayBeDeployed() {
+        return !envIsNew && hasReleases(session, app);
+    }
+
+    /**
+     * Stores the secrets, and returns whether it did.
+     *
+     * @param overwrite whether to do so in an environment that has some, which would restart its instances
+     */
+    boolean storeSecrets(Map<String, byte[]> values, boolean overwrite) {
+        if (!overwrite && !envIsNew && hasSecrets()) {
             return false;
         }
         Map<String, Object> encoded = new LinkedHashMap<>();

@@ -21,15 +21,23 @@ public final class Confirm {
             throw new CliException(CliError.usage(
                     "confirmation_required", "refusing to " + action + " without confirmation", "add --yes"));
         }
-        session.err().print("Type '" + expected + "' to " + action + ": ");
+        if (!prompt(session, "Type '" + expected + "' to " + action + ": ").equals(expected)) {
+            throw new CliException(CliError.usage("confirmation_required", "not confirmed; nothing was changed", null));
+        }
+    }
+
+    /** Asks a question whose default answer is no. The session must be interactive. */
+    public static boolean ask(Session session, String question) {
+        return prompt(session, question + " [y/N] ").matches("(?i)y|yes");
+    }
+
+    private static String prompt(Session session, String text) {
+        session.err().print(text);
         session.err().flush();
         try {
             String line =
                     new BufferedReader(new InputStreamReader(session.shell().in(), StandardCharsets.UTF_8)).readLine();
-            if (line == null || !line.strip().equals(expected)) {
-                throw new CliException(
-                        CliError.usage("confirmation_required", "not confirmed; nothing was changed", null));
-            }
+            return line == null ? "" : line.strip();
         } catch (IOException e) {
             throw new CliException(
                     CliError.usage("confirmation_required", "cannot read the confirmation", "add --yes"));

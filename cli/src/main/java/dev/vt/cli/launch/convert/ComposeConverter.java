@@ -35,6 +35,7 @@ final class ComposeConverter {
     private final SequencedMap<String, ProcessDraft> processes = new LinkedHashMap<>();
 
     private final List<String> unlimited = new ArrayList<>();
+    private @Nullable ComposeDatabase database;
 
     private ComposeConverter(Path source, String file, SourceFile.Options options) throws IOException {
         this.options = options;
@@ -64,7 +65,12 @@ final class ComposeConverter {
             Section service = services.table(entry.getKey());
             ProcessDraft process = entry.getValue();
             settings(entry.getKey(), service, process);
-            environment.convert(service, process);
+            environment.convert(
+                    service,
+                    process,
+                    database == null
+                            ? ComposeDatabase.Changes.NONE
+                            : database.redirect(service, environment.known(service)));
             ImageFacts image = options.images().of(process.image == null ? out.image : process.image);
             ports(entry.getKey(), service, process, image);
             List<String> mounted = volumes.convert(service, process);
@@ -94,6 +100,17 @@ final class ComposeConverter {
     private void select() throws IOException {
         List<String> active = active();
         String main = main(active);
+        out.postgres = active.stream()
+                .filter(name -> !name.equals(main))
+                .flatMap(name -> PostgresService.of(name, services.table(name)).stream())
+                .findFirst()
+                .orElse(null);
+        if (out.postgres instanceof PostgresService postgres && options.databaseHost() instanceof String host) {
+            Section service = services.table(postgres.name());
+            database = new ComposeDatabase(postgres, service, environment.known(service), host, out);
+            database.replaceService();
+            active.remove(postgres.name());
+        }
         Section first = services.table(main);
         out.image = image(first);
         build(first);
@@ -372,6 +389,9 @@ final class ComposeConverter {
     }
 
     private void reportDifferences(String name, ProcessDraft process) {
+        if (database != null) {
+            database.reportOtherUses(services.path(name), process);
+        }
         Section service = services.table(name);
         service.items("ports").stream()
                 .flatMap(entry -> ComposePorts.parse(entry).stream())

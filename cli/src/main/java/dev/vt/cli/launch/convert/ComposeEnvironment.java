@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -29,17 +30,50 @@ final class ComposeEnvironment {
         secrets.useAll();
     }
 
-    void convert(Section service, ProcessDraft process) throws IOException {
-        process.secrets = new LinkedHashMap<>();
+    /** Returns the variables of a service whose values are known, including its secrets. */
+    Map<String, String> known(Section service) throws IOException {
+        Map<String, String> known = envFiles(service, _ -> {});
+        Section table = service.table("environment");
+        for (String name : table.keys()) {
+            switch (table.peek(name) == null ? project.variables().get(name) : table.peek(name)) {
+                case null -> known.remove(name);
+                case Withheld.Unresolved _ -> known.remove(name);
+                case Withheld.Credential(String value) -> known.put(name, value);
+                case Object value -> known.put(name, value.toString());
+            }
+        }
+        return known;
+    }
+
+    void convert(Section service, ProcessDraft process, ComposeDatabase.Changes changes) throws IOException {
+        Map<String, String> delivered = new LinkedHashMap<>();
+        changes.urls().forEach(name -> delivered.put(name, PostgresService.URL_SECRET));
+        process.secrets = delivered;
         Section table = service.table("environment");
         table.useAll();
-        Map<String, String> fromFiles = envFiles(service);
+        Map<String, String> fromFiles = envFiles(
+                service,
+                path -> out.skip(
+                        service.path("env_file"),
+                        project.shown(path)
+                                + " does not exist, so its variables are missing; create it, delete vt.toml and launch again"));
+        changes.urls().forEach(fromFiles::remove);
+        fromFiles.replaceAll(changes.values()::getOrDefault);
         table.keys().forEach(fromFiles::remove);
         fromFiles.forEach((name, value) -> secret(service.path("env_file"), process, name, value));
         List<String> optional = new ArrayList<>();
         for (String name : table.keys()) {
+            if (changes.urls().contains(name)) {
+                continue;
+            }
             Object value = table.peek(name);
-            if (value != null) {
+            if (changes.values().get(name) instanceof String changed) {
+                variable(
+                        table.path(name),
+                        process,
+                        name,
+                        value instanceof Withheld ? new Withheld.Credential(changed) : changed);
+            } else if (value != null) {
                 variable(table.path(name), process, name, value);
             } else if (project.variables().containsKey(name)) {
                 variable(
@@ -65,7 +99,7 @@ final class ComposeEnvironment {
         return values.stream().anyMatch(value -> word.matcher(value).find());
     }
 
-    private Map<String, String> envFiles(Section service) throws IOException {
+    private Map<String, String> envFiles(Section service, Consumer<String> missing) throws IOException {
         Map<String, String> variables = new LinkedHashMap<>();
         for (Object entry : service.items("env_file")) {
             Map<?, ?> file = entry instanceof Map<?, ?> map ? map : Map.of("path", entry);
@@ -73,10 +107,7 @@ final class ComposeEnvironment {
             Optional<Map<String, String>> found = project.envFile(path);
             found.ifPresent(variables::putAll);
             if (found.isEmpty() && !"false".equals(String.valueOf(file.get("required")))) {
-                out.skip(
-                        service.path("env_file"),
-                        project.shown(path)
-                                + " does not exist, so its variables are missing; create it, delete vt.toml and launch again");
+                missing.accept(path);
             }
         }
         return variables;

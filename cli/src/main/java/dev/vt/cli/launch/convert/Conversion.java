@@ -41,6 +41,11 @@ public final class Conversion {
 
     BuildSpec build = BuildSpec.DEFAULT;
 
+    @Nullable
+    PostgresService postgres;
+
+    boolean needsDatabaseRole;
+
     private @Nullable Web web;
 
     Conversion() {}
@@ -56,6 +61,16 @@ public final class Conversion {
 
     public BuildSpec build() {
         return build;
+    }
+
+    /** Returns the service that managed PostgreSQL can replace, or has replaced. */
+    public Optional<PostgresService> postgres() {
+        return Optional.ofNullable(postgres);
+    }
+
+    /** Returns whether a process connects as {@link PostgresService#ROLE}. */
+    public boolean needsDatabaseRole() {
+        return needsDatabaseRole;
     }
 
     public boolean servesHttp() {

@@ -2,18 +2,27 @@ package dev.vt.cli.launch.convert;
 
 import dev.vt.manifest.secrets.SecretBundle;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The secrets of the new environment. Its processes share one set, so a name with two values gets the second process as a prefix. */
 final class SecretPool {
     /** Empty for a value that the user must set. */
     private final Map<String, Optional<byte[]>> values = new LinkedHashMap<>();
+
+    private final Set<String> reserved = new HashSet<>();
+
+    /** Reserves the key of a secret that the server sets. */
+    void reserve(String key) {
+        reserved.add(key);
+    }
 
     /**
      * Delivers a secret to a process under a name, and returns its key in the environment. Empty if the name is not valid.
@@ -22,7 +31,8 @@ final class SecretPool {
      */
     Optional<String> deliver(ProcessDraft process, String name, byte @Nullable [] value) {
         String key = name;
-        while (values.containsKey(key) && !Arrays.equals(values.get(key).orElse(null), value)) {
+        while (reserved.contains(key)
+                || (values.containsKey(key) && !Arrays.equals(values.get(key).orElse(null), value))) {
             key = process.name.toUpperCase(Locale.ROOT).replace('-', '_') + "_" + key;
         }
         if (!SecretBundle.KEY.matcher(name).matches()
@@ -56,7 +66,8 @@ final class SecretPool {
 
     /** Returns the value of {@code secrets.only}; empty if the process receives all secrets under their own names. */
     Optional<List<String>> selection(ProcessDraft process) {
-        if (process.secrets == null || process.secrets.keySet().equals(values.keySet())) {
+        if (process.secrets == null
+                || (reserved.isEmpty() && process.secrets.keySet().equals(values.keySet()))) {
             return Optional.empty();
         }
         return Optional.of(process.secrets.entrySet().stream()

@@ -41,11 +41,13 @@ public final class SourceFile {
      * @param directory the directory of the manifest
      * @param service the only service to convert, with those that share its image; null for all
      * @param port the HTTP port, or null to recognize it
+     * @param databaseHost the managed database that replaces the PostgreSQL service; null to convert that like any other
      */
     public record Options(
             Path directory,
             @Nullable String service,
             @Nullable Integer port,
+            @Nullable String databaseHost,
             ImageFacts.Source images) {}
 
     /** @param name the file's name in messages and suggested commands */

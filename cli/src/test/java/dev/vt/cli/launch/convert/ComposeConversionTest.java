@@ -53,7 +53,7 @@ class ComposeConversionTest {
                 directory.resolve("compose.yaml"),
                 "compose.yaml",
                 new SourceFile.Options(
-                        directory, null, null, reference -> images.getOrDefault(reference, ImageFacts.NONE)));
+                        directory, null, null, null, reference -> images.getOrDefault(reference, ImageFacts.NONE)));
         String text = conversion.manifest("app", "default", conversion.image().orElse(null), "app.example.com");
         ManifestResult read = Manifests.read(text.getBytes(UTF_8));
         assertThat(read).as(text).isInstanceOf(ManifestResult.Valid.class);

@@ -77,7 +77,7 @@ class ConversionTest {
         return SourceFile.convert(
                 file,
                 String.valueOf(file.getFileName()),
-                new SourceFile.Options(file.resolveSibling(""), service, null, _ -> ImageFacts.NONE));
+                new SourceFile.Options(file.resolveSibling(""), service, null, null, _ -> ImageFacts.NONE));
     }
 
     private static String manifest(Conversion conversion) {
