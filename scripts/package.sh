@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# ./dev package [--no-build]: builds the Debian package, the archive and the client archive in distribution/target.
+# ./dev package [--no-build] [--portable]: builds the Debian package, the archive and the client archives in distribution/target.
+# --portable builds only the client archive that has no Java runtime.
 # --no-build packages the jars of the last build. VT_VERSION overrides the version, and VT_TRAINING_SECONDS limits each training run (1200).
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
@@ -66,6 +67,15 @@ stage_client() {
   ln -s "../$directory/vt" "$1/bin/vt"
 }
 
+stage_portable_client() {
+  local jars directory=lib/vt-portable-client-$version
+  mapfile -t jars < <(client_jars | sort -u)
+  install -Dm644 -t "$1/$directory/lib" "${jars[@]}"
+  install -m755 $packaging/portable-client.sh "$1/$directory/vt"
+  mkdir "$1/bin"
+  ln -s "../$directory/vt" "$1/bin/vt"
+}
+
 stage_full() {
   local tree=$1 script
   program "$tree" "$server_modules" "$dist"/lib/*.jar
@@ -107,17 +117,27 @@ build_deb() {
 archive() { tar -C "$stage" --owner=0 --group=0 -I 'gzip -3' -cf "$out/$1.tar.gz" "$1"; }
 
 case "$*" in
-  "") need_packages build && build_all ;;
-  --no-build) [ -d "$dist/lib" ] || die "there is no build to package; run ./dev package" ;;
-  *) die "usage: ./dev package [--no-build]" ;;
+  "" | --portable) need_packages build && build_all ;;
+  --no-build | "--no-build --portable") [ -d "$dist/lib" ] || die "there is no build to package; run ./dev package" ;;
+  *) die "usage: ./dev package [--no-build] [--portable]" ;;
 esac
 use_jdk
 version=${VT_VERSION:-$(default_version)}
 [[ $version =~ ^[0-9][0-9A-Za-z.+~]*$ ]] || die "VT_VERSION must start with a digit and contain only letters, digits and . + ~"
 full=vt-$version-linux-amd64
 client=vt-client-$version-linux-amd64
+portable=vt-portable-client-$version
 
-rm -rf "$stage" "$out"/vt_*.deb "$out"/vt-*.tar.gz
+rm -rf "$stage" "$out"/vt-portable-client-*.tar.gz
+say "building $portable"
+stage_portable_client "$stage/$portable"
+archive "$portable"
+if [[ $* = *--portable ]]; then
+  rm -rf "$stage"
+  du -h "distribution/target/$portable.tar.gz"
+  exit
+fi
+rm -f "$out"/vt_*.deb "$out"/vt-*-linux-amd64.tar.gz
 say "building $client"
 stage_client "$stage/$client"
 archive "$client"

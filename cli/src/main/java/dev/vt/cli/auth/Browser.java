@@ -5,33 +5,37 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 
 /** Opens pages in the user's browser. A failure is only a warning, because callers also print the URL. */
 public final class Browser {
     private final Session session;
-    private final String program;
+    private final BrowserProgram program;
 
-    private Browser(Session session, String program) {
+    private Browser(Session session, BrowserProgram program) {
         this.session = session;
         this.program = program;
     }
 
     /** Returns the program named by {@code BROWSER}, or the default browser if there is a desktop session. */
     public static Optional<Browser> find(Session session) {
-        Map<String, String> env = session.shell().env();
-        String named = env.getOrDefault("BROWSER", "");
-        if (!named.isEmpty()) {
-            return Optional.of(new Browser(session, named));
-        }
-        boolean desktop = env.containsKey("DISPLAY") || env.containsKey("WAYLAND_DISPLAY");
-        return desktop ? Optional.of(new Browser(session, "xdg-open")) : Optional.empty();
+        return BrowserProgram.find(session.shell().env(), System.getProperty("os.name"))
+                .map(program -> new Browser(session, program));
     }
 
+    /** Opens only web pages, because the URL comes from a server and the system's opener also starts programs. */
     public void open(String url) {
+        if (url.startsWith("https://") || url.startsWith("http://")) {
+            start(program.opening(url));
+        } else {
+            warn();
+        }
+    }
+
+    private void start(List<String> command) {
         try {
-            new ProcessBuilder(program, url)
+            new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
@@ -59,7 +63,7 @@ public final class Browser {
             // A temporary file is created with mode 0600.
             Path written = Files.writeString(Files.createTempFile(directory, "dashboard", ".tmp"), page);
             Path file = Files.move(written, directory.resolve("dashboard.html"), StandardCopyOption.ATOMIC_MOVE);
-            open(file.toUri().toString());
+            start(program.opening(file));
         } catch (IOException e) {
             warn();
         }
