@@ -78,3 +78,26 @@ components:
               wanted: { type: integer, minimum: 0 }
               min: { type: integer, minimum: 0 }
               max: { type: integer, minimum: 0 }
+              autoscale: { $ref: "#/components/schemas/Autoscale" }
+    Autoscale:
+      type: object
+      description: Present if the manifest gives the process a target.
+      required: [down_after_seconds, summary, changes]
+      properties:
+        target_requests: { type: integer }
+        target_cpu_percent: { type: integer }
+        down_after_seconds: { type: integer }
+        requests_in_flight: { type: number, description: Of all instances together. Absent if it is unknown or has no target. }
+        cpu_millis: { type: number, description: CPU milliseconds per second of all instances together. Absent if it is unknown or has no target. }
+        summary: { type: string, description: The load in words and anything that limits autoscaling. }
+        changes:
+          type: array
+          description: The last ten automatic changes with the newest first.
+          items:
+            type: object
+            required: [changed_at, previous, desired, reason]
+            properties:
+              changed_at: { type: string, format: date-time }
+              previous: { type: integer }
+              desired: { type: integer }
+              reason: { type: string }

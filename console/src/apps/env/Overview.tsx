@@ -4,6 +4,7 @@ import { Command, Loaded, Notice, Section } from '../../ui';
 import { isActive, useDeploys, type EnvProps } from '../context';
 import { DeployFailure, NotDeployed } from '../deploy/Deploys';
 import { RouteTable } from '../network/Routes';
+import { Autoscaling } from './Autoscaling';
 import { Instances } from './Instances';
 import { Processes } from './Processes';
 
@@ -25,6 +26,7 @@ export function Overview({ context }: EnvProps) {
               </Notice>
             )}
             <Processes context={context} />
+            <Autoscaling context={context} />
             <Instances context={context} />
             <Section title="Routes" actions={<Link href={envHref(context, '/routes')}>Manage routes</Link>}>
               <RouteTable context={context} />

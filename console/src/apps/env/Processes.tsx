@@ -78,6 +78,7 @@ function Scale({ context, process: { process_type, wanted } }: Props) {
       title={`Scale ${process_type}`}
       small
       needs="developer"
+      description={limits?.autoscale && 'Autoscaling continues from the new count, unless that is 0.'}
       fields={{
         count: {
           label: 'Instances',

@@ -208,6 +208,16 @@ final class DeployGoldens extends GoldenCases {
                 "scale web=3",
                 api -> api.on(
                         "PATCH " + E + "/scale", mutation("scale.set", "unchanged", scale(3), NONE, "env=" + ENV)));
+        String autoscaled = scale(3).replace("\"max\":5", """
+                "max":5,"autoscale":{"target_requests":10,"down_after_seconds":300,"requests_in_flight":24.5,
+                "summary":"24.5 requests in flight (target: 10 per instance)","changes":[{"changed_at":"2030-01-01T00:00:00Z",
+                "previous":1,"desired":3,"reason":"28.0 requests in flight (target: 10 per instance)"}]}""");
+        both("scale-show", "scale", api -> api.on("GET " + E + "/scale", autoscaled));
+        text(
+                "scale-autoscaled",
+                "scale web=3",
+                api -> api.on(
+                        "PATCH " + E + "/scale", mutation("scale.set", "applied", autoscaled, NONE, "env=" + ENV)));
         both("scale-misuse", "scale web=many");
         both(
                 "scale-unknown",

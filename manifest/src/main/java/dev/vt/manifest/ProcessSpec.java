@@ -107,8 +107,27 @@ public record ProcessSpec(
     /**
      * The bounds on the replica count. {@code min} is also the count until a scale is stored. Scaling to 0 is always
      * allowed.
+     *
+     * @param targetRequests the requests in flight per instance that autoscaling aims for
+     * @param targetCpuPercent likewise, in percent of the CPU share
+     * @param downAfterSeconds null for the default
      */
-    public record Scaling(int min, int max) {
+    @JsonNaming(SnakeCaseStrategy.class)
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Scaling(
+            int min,
+            int max,
+            @Nullable Integer targetRequests,
+            @Nullable Integer targetCpuPercent,
+            @Nullable Integer downAfterSeconds) {
+        public Scaling(int min, int max) {
+            this(min, max, null, null, null);
+        }
+
+        public boolean autoscales() {
+            return targetRequests != null || targetCpuPercent != null;
+        }
+
         /** Returns the nearest allowed number of replicas. */
         public int clamp(int replicas) {
             return replicas == 0 ? 0 : Math.clamp(replicas, min, max);

@@ -100,6 +100,7 @@ final class RuleCheck {
         mounts(process);
         files(process);
         scaling(process);
+        autoscaling(process);
         placement(process.sub("placement"));
         if (process.elements("mounts").isEmpty()) {
             rollout(process.sub("deploy"), root.sub("deploy"));
@@ -221,6 +222,31 @@ final class RuleCheck {
         } else if (max < min) {
             findings.add(
                     E_RANGE, culprit(scaling, "max", "min"), "scaling.max must be at least scaling.min (" + min + ")");
+        }
+    }
+
+    private void autoscaling(Fields process) {
+        Fields scaling = process.sub("scaling");
+        Optional<TomlNode> target = scaling.any("target_requests").or(() -> scaling.any("target_cpu_percent"));
+        if (target.isEmpty()) {
+            scaling.any("down_after_seconds")
+                    .ifPresent(delay -> findings.add(
+                            E_VALUE, delay.at(), "applies only with target_requests or target_cpu_percent"));
+        } else if (!process.elements("mounts").isEmpty()) {
+            findings.add(
+                    E_VOLUME_REPLICA_LIMIT,
+                    target.get().at(),
+                    "a process with mounts has one replica, so it cannot autoscale");
+        } else if (!scaling.has("max")) {
+            findings.add(E_VALUE, target.get().at(), "autoscaling needs an upper limit; set scaling.max");
+        } else if (scaling.whole("min").filter(min -> min.value() == 0).isPresent()) {
+            findings.add(
+                    E_RANGE,
+                    culprit(scaling, "min", "min"),
+                    "must be at least 1, because autoscaling measures running instances");
+        } else if (scaling.has("target_requests") && process.elements("ports").isEmpty()) {
+            findings.add(
+                    E_VALUE, target.get().at(), "a process without ports receives no requests; use target_cpu_percent");
         }
     }
 

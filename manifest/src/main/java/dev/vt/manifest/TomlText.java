@@ -44,7 +44,9 @@ final class TomlText {
         Normalizer.INHERITED.stream()
                 .filter(key -> process.path(key).equals(env.path(key)))
                 .forEach(process::remove);
-        if (process.at("/scaling/max").asInt() == Normalizer.defaultMaxReplicas(process)) {
+        boolean autoscales = process.path("scaling").has("target_requests")
+                || process.path("scaling").has("target_cpu_percent");
+        if (!autoscales && process.at("/scaling/max").asInt() == Normalizer.defaultMaxReplicas(process)) {
             process.withObjectProperty("scaling").remove("max");
         }
         if (process.get("ports") instanceof ArrayNode ports) {

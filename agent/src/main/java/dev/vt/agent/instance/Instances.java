@@ -16,6 +16,7 @@ import dev.vt.runtime.Migration;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmState;
+import dev.vt.runtime.VmStats;
 import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.channel.GuestMetrics;
 import java.io.IOException;
@@ -424,6 +425,21 @@ public final class Instances {
                         .contains(volumeId))
                 .map(VmState::id)
                 .toList();
+    }
+
+    /** Returns the usage of a running instance as the host measures it. */
+    public Optional<VmStats> stats(String instanceId) {
+        try {
+            return record(instanceId)
+                    .filter(known -> known.phase().isRunning())
+                    .map(known -> node.host()
+                            .driver(instanceId, known.desired().workload())
+                            .stats(instanceId));
+        } catch (RuntimeException e) {
+            // The VM may have just been removed, which must not prevent a heartbeat.
+            log.debug("could not read the usage of an instance instance={}", instanceId, e);
+            return Optional.empty();
+        }
     }
 
     /** See {@link GuestAccess#attachedDisk}. */

@@ -141,6 +141,9 @@ record ObservedState(
             instance.put("boot_id", view.bootId());
             instance.put("spec_hash", view.specHash());
             view.sleep().ifPresent(sleep -> instance.set("sleep", Json.toTree(sleep)));
+            instances
+                    .stats(view.instanceId())
+                    .ifPresent(stats -> instance.put("host_cpu_ms", stats.cpuMicros() / 1000));
             view.metrics()
                     .ifPresent(metrics -> instance.put(
                                     "memory_bytes", metrics.memoryTotalBytes() - metrics.memoryAvailableBytes())

@@ -167,6 +167,11 @@ final class ProjectSource implements AutoCloseable {
                     .orElseThrow(() -> invalid(
                             key + ".scale names " + process + ", which is not a long-running process of the manifest",
                             "correct the name, or remove it"));
+            if (count > 0 && spec.scaling().autoscales()) {
+                throw invalid(
+                        key + ".scale sets the count of " + process + ", which autoscales",
+                        "remove it, and set scaling.min in the manifest");
+            }
             if (!spec.scaling().allows(count)) {
                 throw invalid(
                         key + ".scale." + process + " is " + count + ", but the manifest allows 0 or "

@@ -10,6 +10,7 @@ import dev.vt.cli.apply.RouteItem;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.image.ImageDownloads;
 import dev.vt.cli.volume.VolumeDownload;
+import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProjectFile;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -213,12 +213,15 @@ final class ProjectExport {
 
     private static Map<String, Integer> storedCounts(
             List<ProjectReader.Scale> scales, Optional<Release> release, Env env) {
-        Set<String> processes = release.map(found ->
-                        found.manifest().effective(env.name()).processes().keySet())
-                .orElse(Set.of());
+        Optional<EffectiveManifest> manifest =
+                release.map(found -> found.manifest().effective(env.name()));
         Map<String, Integer> counts = new TreeMap<>();
         scales.stream()
-                .filter(scale -> scale.desired() != null && processes.contains(scale.processType()))
+                .filter(scale -> scale.desired() != null)
+                .filter(scale -> manifest.flatMap(found -> found.process(scale.processType()))
+                        .filter(process ->
+                                scale.wanted() == 0 || !process.scaling().autoscales())
+                        .isPresent())
                 .forEach(scale -> counts.put(scale.processType(), scale.wanted()));
         return counts;
     }

@@ -31,7 +31,8 @@ public final class ProcessCli implements ResourceProvider {
     public void register(CommandRegistry commands) {
         commands.in(HelpGroup.DEPLOY)
                 .add("scale", ScaleCommand::new)
-                .example("Run three web instances and one worker", "vt scale web=3 worker=1 --env prod --wait");
+                .example("Run three web instances and one worker", "vt scale web=3 worker=1 --env prod --wait")
+                .example("Show the load and the recent changes of autoscaling", "vt scale --env prod");
         commands.in(HelpGroup.DEPLOY)
                 .add("restart", RestartCommand::new)
                 .example("Restart the web instances", "vt restart --env prod --process web --wait");

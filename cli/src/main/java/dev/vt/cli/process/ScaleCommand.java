@@ -13,21 +13,29 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt scale}: sets the number of instances of process types. */
-@Command(name = "scale", description = "Set the number of instances of each process type")
+/** {@code vt scale}: shows or sets the number of instances of process types. */
+@Command(name = "scale", description = "Show or set the number of instances of each process type")
 @SuppressWarnings("NullAway.Init")
 final class ScaleCommand extends VtCommand {
     @Parameters(
-            arity = "1..*",
+            arity = "0..*",
             paramLabel = "TYPE=N",
-            description = "Process type and instance count, for example web=3")
-    private List<String> scales;
+            description =
+                    "Process type and instance count, for example web=3 (default: show the counts, and why autoscaling changed them)")
+    private List<String> scales = new ArrayList<>();
 
     @Mixin
     private WaitOptions wait;
 
     @Override
     protected int run(Session session) {
+        if (scales.isEmpty()) {
+            if (wait.isRequested()) {
+                throw usage("--wait requires TYPE=N, for example web=3");
+            }
+            ScaleReport.print(session);
+            return 0;
+        }
         List<Object> wanted = new ArrayList<>();
         for (String scale : scales) {
             if (!scale.matches("[a-z][a-z0-9-]{0,31}=[0-9]{1,4}")) {
@@ -45,6 +53,7 @@ final class ScaleCommand extends VtCommand {
                 session.target().envPath() + "/scale",
                 Map.of("scales", wanted),
                 "scaling " + session.target().label());
+        ScaleReport.noteAutoscaled(session, response.at("resource"), scales);
         String env = session.target().env().str("name");
         return EnvWait.finish(
                 session,

@@ -19,6 +19,7 @@ import dev.vt.control.apps.registrylogin.RegistryLoginFeature;
 import dev.vt.control.apps.release.ImageSource;
 import dev.vt.control.apps.release.ReleaseFeature;
 import dev.vt.control.apps.release.Releases;
+import dev.vt.control.apps.scale.ProcessLoad;
 import dev.vt.control.apps.scale.ScaleFeature;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.apps.secret.SecretDelivery;
@@ -126,7 +127,10 @@ public final class AppsDomain {
      * @param processesWithVolumes returns the process types of an environment that have a volume attached
      * @param secretsInUse reports which secret versions instances still use
      */
-    public List<Feature> features(Function<String, Set<String>> processesWithVolumes, Predicate<String> secretsInUse) {
+    public List<Feature> features(
+            Function<String, Set<String>> processesWithVolumes,
+            Predicate<String> secretsInUse,
+            ProcessLoad.Source loads) {
         StateReader state = context.state();
         Mutations mutations = context.mutations();
         Projects projects = new Projects(state);
@@ -141,7 +145,7 @@ public final class AppsDomain {
                 new RegistryLoginFeature(mutations, context.system(), state, logins, registries::verifyLogin),
                 new ReleaseFeature(mutations, state, releases, apps, images),
                 new DesiredFeature(),
-                new ScaleFeature(mutations, envs, desired, scales, processesWithVolumes),
+                new ScaleFeature(context, envs, desired, scales, loads, processesWithVolumes),
                 new SecretFeature(
                         mutations,
                         context.system(),

@@ -148,8 +148,8 @@ public final class ComputeDomain {
         this.vmRestores = new VmRestores(state);
         this.vmOperations = new VmOperations(state);
         this.vmReports = new VmReports(vms, vmOperations, context.system(), peers.role()::executes);
-        this.usage =
-                new UsageFeature(fleet.heartbeats, fleet.presence, apps.envs, instances, fleet.nodes, context.clock());
+        this.usage = new UsageFeature(
+                fleet.heartbeats, fleet.presence, apps.envs, instances, fleet.nodes, state, context.clock());
         this.execRelays = new ExecRelays(links);
         this.commands = new InstanceCommands(execRelays, context.ids());
         this.logs = new LogQueries(links, context.ids());

@@ -211,7 +211,8 @@ final class Domains {
                 transport::isConnected,
                 List.of(compute.placement.tenants(), storage.tenants(), storage.diskTenants(), compute.vmTenants()),
                 continuousBackup));
-        all.addAll(apps.features(storage.volumes::processesWithVolumes, compute.instances::useSecrets));
+        all.addAll(apps.features(
+                storage.volumes::processesWithVolumes, compute.instances::useSecrets, compute.usage.loads()));
         all.add(storage.orphans);
         all.addAll(pausedDuringRecovery(compute.features()));
         all.addAll(pausedDuringRecovery(storage.features()));

@@ -10,6 +10,7 @@ import java.util.Map;
  * @param unusableCertificates hostnames whose newest certificate could not be loaded
  * @param routes the load by route id; idle routes are omitted
  * @param requestsPerSecond by instance id; instances without traffic are omitted
+ * @param requestsInFlight a recent average, in the same form
  * @param metrics in the Prometheus text format
  */
 public record ProxyReport(
@@ -17,13 +18,15 @@ public record ProxyReport(
         List<String> unusableCertificates,
         Map<String, RouteLoad> routes,
         Map<String, Double> requestsPerSecond,
+        Map<String, Double> requestsInFlight,
         String metrics) {
-    public static final ProxyReport EMPTY = new ProxyReport(0, List.of(), Map.of(), Map.of(), "");
+    public static final ProxyReport EMPTY = new ProxyReport(0, List.of(), Map.of(), Map.of(), Map.of(), "");
 
     public ProxyReport {
         unusableCertificates = List.copyOf(unusableCertificates);
         routes = Map.copyOf(routes);
         requestsPerSecond = Map.copyOf(requestsPerSecond);
+        requestsInFlight = Map.copyOf(requestsInFlight);
     }
 
     /**

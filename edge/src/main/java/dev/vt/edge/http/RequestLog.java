@@ -88,7 +88,12 @@ final class RequestLog implements AutoCloseable {
             }
         });
         return new ProxyReport(
-                connections, unusableCertificates, loads, meter.rates(table.routes(), now), render(totals));
+                connections,
+                unusableCertificates,
+                loads,
+                meter.rates(table.routes(), now),
+                meter.inFlight(table.routes(), now),
+                render(totals));
     }
 
     private String render(Map<String, Long> byRoute) {

@@ -119,13 +119,11 @@ final class ServerReports {
         return Duration.ofNanos(System.nanoTime() - heartbeatAt);
     }
 
-    /** Returns the HTTP requests plus the L4 connections per second of each instance that has traffic. */
-    private Map<String, Double> requestRates() {
-        Map<String, Double> rates = new HashMap<>(http.report().requestsPerSecond());
-        connections
-                .rates(relay.table().l4Routes(), System.nanoTime())
-                .forEach((id, rate) -> rates.merge(id, rate, Double::sum));
-        return rates;
+    /** Adds the HTTP requests and the L4 connections of each instance. */
+    private static Map<String, Double> sum(Map<String, Double> http, Map<String, Double> l4) {
+        Map<String, Double> sums = new HashMap<>(http);
+        l4.forEach((id, value) -> sums.merge(id, value, Double::sum));
+        return sums;
     }
 
     void heartbeat() {
@@ -136,7 +134,13 @@ final class ServerReports {
                 "open_connections",
                 relay.openConnections(),
                 "requests_per_second",
-                requestRates(),
+                sum(
+                        http.report().requestsPerSecond(),
+                        connections.rates(relay.table().l4Routes(), heartbeatAt)),
+                "requests_in_flight",
+                sum(
+                        http.report().requestsInFlight(),
+                        connections.inFlight(relay.table().l4Routes(), heartbeatAt)),
                 "ports",
                 relay.boundPorts(),
                 "failed_ports",

@@ -2,7 +2,6 @@ package dev.vt.edge.table;
 
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The recent health of one backend address. Shared by all loops and routes, and retained across tables. */
@@ -16,7 +15,7 @@ public final class BackendState {
 
     private static final long WINDOW = Duration.ofSeconds(10).toNanos();
 
-    private final AtomicInteger open = new AtomicInteger();
+    private final OpenCount open = new OpenCount();
     private final AtomicLong opened = new AtomicLong();
     /** The times of recent failures, newest first. */
     private long[] failures = new long[Ejection.STANDARD.failures()];
@@ -48,7 +47,7 @@ public final class BackendState {
     }
 
     public void opened() {
-        open.incrementAndGet();
+        open.opened(System.nanoTime());
         opened.incrementAndGet();
     }
 
@@ -57,8 +56,13 @@ public final class BackendState {
         return opened.getAndSet(0);
     }
 
+    /** See {@link OpenCount#takeMicros}. */
+    long takeOpenMicros(long now) {
+        return open.takeMicros(now);
+    }
+
     public void closed() {
-        open.decrementAndGet();
+        open.closed(System.nanoTime());
     }
 
     public boolean isEjected(long now) {

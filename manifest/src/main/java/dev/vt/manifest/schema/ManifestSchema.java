@@ -146,10 +146,23 @@ public final class ManifestSchema {
                             key(
                                     "max",
                                     new IntegerShape(0, 1000),
-                                    "Maximum number of replicas that vt scale may set. Defaults to 100, or 1 with mounts."),
+                                    "Maximum number of replicas. Required with a target; otherwise defaults to 100, or 1 with mounts."),
+                            key(
+                                    "target_requests",
+                                    new IntegerShape(1, 100_000),
+                                    "Autoscale to this many requests or TCP connections in flight per instance."),
+                            key(
+                                    "target_cpu_percent",
+                                    new IntegerShape(10, 90),
+                                    "Autoscale to this CPU use per instance, in percent of resources.cpu."),
+                            key(
+                                    "down_after_seconds",
+                                    new IntegerShape(30, 3600),
+                                    "How long the load must stay low before autoscaling removes instances. Defaults to 300."),
                             unsupported(
-                                    "autoscale", "set scaling.min, and use vt scale to change the number of replicas")),
-                    "Bounds on the number of replicas.")
+                                    "autoscale",
+                                    "set scaling.max, and scaling.target_requests or scaling.target_cpu_percent")),
+                    "Bounds on the number of replicas, and the targets of autoscaling.")
             .or(Map.of());
 
     private static final KnownKey RESTART = key(

@@ -40,6 +40,19 @@ public final class DesiredReleases {
                 .list());
     }
 
+    /** Returns a number for each deployed environment, by id, that changes whenever one of its desired releases does. */
+    public Map<String, Long> revisions() {
+        return state.read(handle -> {
+            Map<String, Long> revisions = new HashMap<>();
+            handle.createQuery(
+                            "SELECT env_id, max(last_event_id) AS revision FROM env_desired_releases GROUP BY env_id")
+                    .map((row, context) -> Map.entry(row.getString("env_id"), row.getLong("revision")))
+                    .forEach(entry -> revisions.put(entry.getKey(), entry.getValue()));
+            Envs.deletedAmong(handle, revisions.keySet()).forEach(revisions::remove);
+            return revisions;
+        });
+    }
+
     /** Returns the names of the deployed process types. */
     public List<String> processTypes(String envId) {
         return of(envId).stream()

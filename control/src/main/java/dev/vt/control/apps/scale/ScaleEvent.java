@@ -16,6 +16,7 @@ sealed interface ScaleEvent {
     EventCodec<ScaleEvent> CODEC = EventCodec.of(ScaleEvent.class, "scale");
 
     String SCALE_SET = "env.scale_set";
+    String AUTOSCALED = "env.autoscaled";
 
     /**
      * @param scales the process types whose scale changes, sorted by name
@@ -42,6 +43,15 @@ sealed interface ScaleEvent {
     record ProcessScale(
             @Ref("process_type") @ShortName String processType,
             @Range(min = 0, max = 1000) int desired) {}
+
+    /** @param reason the load that caused the change, for users */
+    @EventType(AUTOSCALED)
+    record Autoscaled(
+            @Ref("process_type") @ShortName String processType,
+            @Range(min = 1, max = 1000) int previous,
+            @Range(min = 1, max = 1000) int desired,
+            @Schema.Text(max = 512) String reason)
+            implements ScaleEvent {}
 
     @EventType("env.restart_requested")
     record RestartRequested(

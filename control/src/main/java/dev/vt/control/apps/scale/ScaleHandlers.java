@@ -13,6 +13,7 @@ import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Mutations;
@@ -50,6 +51,7 @@ final class ScaleHandlers {
     private final Envs envs;
     private final DesiredReleases desired;
     private final Scales scales;
+    private final ProcessLoad.Source loads;
     private final Function<String, Set<String>> processesWithVolumes;
 
     ScaleHandlers(
@@ -57,11 +59,13 @@ final class ScaleHandlers {
             Envs envs,
             DesiredReleases desired,
             Scales scales,
+            ProcessLoad.Source loads,
             Function<String, Set<String>> processesWithVolumes) {
         this.mutations = mutations;
         this.envs = envs;
         this.desired = desired;
         this.scales = scales;
+        this.loads = loads;
         this.processesWithVolumes = processesWithVolumes;
     }
 
@@ -214,16 +218,26 @@ final class ScaleHandlers {
                 .put("env_id", env.id())
                 .put("org_id", org.orgId())
                 .put("resource_version", env.row().resourceVersion());
-        Set<String> scheduled = scheduled(env);
         ArrayNode processes = out.putArray("processes");
-        limits(env)
-                .forEach((process, limits) -> processes
-                        .addObject()
-                        .put("process_type", process)
-                        .put("desired", stored.get(process))
-                        .put("wanted", scheduled.contains(process) ? 0 : stored.getOrDefault(process, limits.min()))
-                        .put("min", limits.min())
-                        .put("max", limits.max()));
+        desired.processes(env).forEach((name, process) -> {
+            ProcessSpec spec = process.spec();
+            int wanted = spec.schedule() != null
+                    ? 0
+                    : stored.getOrDefault(name, spec.scaling().min());
+            ObjectNode item = processes
+                    .addObject()
+                    .put("process_type", name)
+                    .put("desired", stored.get(name))
+                    .put("wanted", wanted)
+                    .put("min", spec.scaling().min())
+                    .put("max", spec.scaling().max());
+            if (spec.scaling().autoscales()) {
+                item.set(
+                        "autoscale",
+                        RecordJson.write(
+                                AutoscaleStatus.of(spec, wanted, loads.of(envId, spec), scales.changes(envId, name))));
+            }
+        });
         return out;
     }
 }

@@ -1,8 +1,10 @@
 package dev.vt.control.apps.scale;
 
 import dev.vt.control.apps.env.Env;
+import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.NewEvent;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,6 +27,20 @@ public final class Scales {
             return out;
         });
         return out;
+    }
+
+    /** Returns the latest automatic changes of a process, newest first. */
+    List<AutoscaleStatus.Change> changes(String envId, String processType) {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM autoscale_changes WHERE env_id = :env AND process_type = :process ORDER BY last_event_id DESC")
+                .bind("env", envId)
+                .bind("process", processType)
+                .map((row, context) -> new AutoscaleStatus.Change(
+                        AggregateRow.instant(row, "changed_at"),
+                        row.getInt("previous"),
+                        row.getInt("desired"),
+                        row.getString("reason")))
+                .list());
     }
 
     /** Returns the event that a deploy appends when its manifest no longer allows some stored scales. */

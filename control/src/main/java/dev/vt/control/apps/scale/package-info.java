@@ -3,6 +3,7 @@
  *
  * <p>A stored scale overrides the manifest's {@code scaling.min} and persists across deploys. A deploy whose limits no
  * longer allow it clamps it, and shows that in its plan. Zero is always allowed.
+ * For a process with a target, {@code Autoscaler} sets the same stored scale.
  *
  * <p>Both are events of the environment, which the scheduler acts on. A restart changes the {@code group_spec_hash} and
  * so causes a normal rollout.

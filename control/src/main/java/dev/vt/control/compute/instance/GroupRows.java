@@ -26,6 +26,7 @@ final class GroupRows {
             "env.deleted",
             "env.desired_release_set",
             "env.scale_set",
+            "env.autoscaled",
             "env.restart_requested",
             "env.scheduling_blocked",
             "env.scheduling_unblocked");
@@ -102,6 +103,7 @@ final class GroupRows {
                 touchAll(event, tx);
             }
             case "env.desired_release_set" -> setRelease(event, tx);
+            case "env.autoscaled" -> setScale(event, tx, payload);
             case "env.scale_set" -> payload.path("scales").forEach(scale -> setScale(event, tx, scale));
             case "env.restart_requested" -> restart(event, tx);
             case "env.scheduling_blocked" -> block(event, tx);

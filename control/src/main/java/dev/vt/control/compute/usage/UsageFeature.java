@@ -2,6 +2,7 @@ package dev.vt.control.compute.usage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.scale.ProcessLoad;
 import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.node.Heartbeats;
@@ -9,6 +10,7 @@ import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import java.nio.file.Path;
+import dev.vt.control.framework.resource.StateReader;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,13 +43,22 @@ public final class UsageFeature implements Feature {
     private final Heartbeats heartbeats;
     private final EdgePresence edges;
     private final Clock clock;
+    private final CurrentLoads loads;
+    private volatile Supplier<List<RequestRates>> otherServers = List::of;
 
     public UsageFeature(
-            Heartbeats heartbeats, EdgePresence edges, Envs envs, Instances instances, Nodes nodes, Clock clock) {
+            Heartbeats heartbeats,
+            EdgePresence edges,
+            Envs envs,
+            Instances instances,
+            Nodes nodes,
+            StateReader state,
+            Clock clock) {
         this.handlers = new UsageHandlers(history, envs, instances, nodes, clock);
         this.heartbeats = heartbeats;
         this.edges = edges;
         this.clock = clock;
+        this.loads = new CurrentLoads(this::heard, instances, state, clock);
     }
 
     @Override
@@ -60,9 +71,13 @@ public final class UsageFeature implements Feature {
         return handlers.endpoints();
     }
 
+    public ProcessLoad.Source loads() {
+        return loads;
+    }
+
     /** Returns the rates from the edges that are connected to this server, or empty if none reports any. */
     public Optional<RequestRates> localRates() {
-        return RequestRates.ofEdges(edges.observed().values());
+        return RequestRates.ofEdges(edges.observed());
     }
 
     /**
@@ -71,12 +86,13 @@ public final class UsageFeature implements Feature {
      * @param otherServers fetches the {@link #localRates} of the other servers, within a short timeout
      */
     public AutoCloseable start(Path dataDir, Supplier<List<RequestRates>> otherServers) {
+        this.otherServers = otherServers;
         UsageFile file = new UsageFile(dataDir.resolve("usage-history.gz"));
         file.load(history, clock.instant());
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("usage-sampler").factory());
         var _ = timer.scheduleWithFixedDelay(
-                () -> sample(otherServers), PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+                this::sample, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
         var _ = timer.scheduleWithFixedDelay(
                 () -> file.save(history), SAVE_PERIOD.toMillis(), SAVE_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
         return () -> {
@@ -85,15 +101,20 @@ public final class UsageFeature implements Feature {
         };
     }
 
-    private void sample(Supplier<List<RequestRates>> otherServers) {
+    private CurrentLoads.Heard heard() {
+        List<RequestRates> rates = new ArrayList<>(otherServers.get());
+        localRates().ifPresent(rates::add);
+        Map<String, JsonNode> nodes = new HashMap<>();
+        for (String nodeId : heartbeats.responsiveNodes()) {
+            heartbeats.last(nodeId).ifPresent(last -> nodes.put(nodeId, last.observed()));
+        }
+        return new CurrentLoads.Heard(nodes, RequestRates.sum(rates).orElse(null));
+    }
+
+    private void sample() {
         try {
-            List<RequestRates> rates = new ArrayList<>(otherServers.get());
-            localRates().ifPresent(rates::add);
-            Map<String, JsonNode> nodes = new HashMap<>();
-            for (String nodeId : heartbeats.responsiveNodes()) {
-                heartbeats.last(nodeId).ifPresent(last -> nodes.put(nodeId, last.observed()));
-            }
-            sampler.sample(clock.instant(), nodes, RequestRates.sum(rates).orElse(null));
+            CurrentLoads.Heard heard = loads.update();
+            sampler.sample(clock.instant(), heard.nodes(), heard.rates());
         } catch (RuntimeException e) {
             log.error("cannot sample usage", e);
         }

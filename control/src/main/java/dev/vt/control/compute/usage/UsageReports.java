@@ -26,12 +26,14 @@ final class UsageReports {
      * A host or the guest of an instance.
      *
      * @param cpuMillisUsed the total CPU time since boot
+     * @param hostCpuMs the same for an instance as its host measures it, which is current in every heartbeat
      */
     record Machine(
             @Nullable String instanceId,
             @Nullable String phase,
             @Nullable Long uptimeMs,
             @Nullable Long cpuMillisUsed,
+            @Nullable Long hostCpuMs,
             @Nullable Long memoryBytes) {
         private static final Set<String> PHASES_WITHOUT_GUEST =
                 Set.of("allocated", "preparing", "sleeping", "backoff", "failed", "stopped");
@@ -42,9 +44,10 @@ final class UsageReports {
         }
     }
 
-    /** @param requestsPerSecond by instance id; instances without traffic are omitted */
+    /** Both maps are by instance id; instances without traffic are omitted */
     record Edge(
-            @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, Double> requestsPerSecond) {}
+            @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, Double> requestsPerSecond,
+            @JsonSetter(contentNulls = Nulls.SKIP) @Nullable Map<String, Double> requestsInFlight) {}
 
     private UsageReports() {}
 

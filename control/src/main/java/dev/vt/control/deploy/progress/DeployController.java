@@ -102,7 +102,8 @@ final class DeployController implements Reconciler {
                 || eventType.startsWith("instance.")
                 || eventType.equals("env.desired_release_set")
                 || eventType.equals("env.scheduling_blocked")
-                || eventType.equals("env.scale_set");
+                || eventType.equals("env.scale_set")
+                || eventType.equals("env.autoscaled");
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -53,7 +54,10 @@ public final class UsageClient {
                     .withDeadlineAfter(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .requestRates(UsageRequestRatesRequest.getDefaultInstance());
             return response.getReported()
-                    ? Optional.of(new RequestRates(response.getRequestsPerSecondMap()))
+                    ? Optional.of(new RequestRates(
+                            response.getRequestsPerSecondMap(),
+                            response.getRequestsInFlightMap(),
+                            Set.copyOf(response.getInFlightEdgeIdsList())))
                     : Optional.empty();
         } catch (StatusRuntimeException | IOException e) {
             log.debug("cannot fetch the request rates of a server address={}", address, e);

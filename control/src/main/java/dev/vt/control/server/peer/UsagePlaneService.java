@@ -19,7 +19,11 @@ public final class UsagePlaneService extends UsagePlaneGrpc.UsagePlaneImplBase {
     @Override
     public void requestRates(UsageRequestRatesRequest request, StreamObserver<UsageRequestRatesResponse> out) {
         UsageRequestRatesResponse.Builder response = UsageRequestRatesResponse.newBuilder();
-        local.get().ifPresent(rates -> response.setReported(true).putAllRequestsPerSecond(rates.byInstance()));
+        local.get()
+                .ifPresent(rates -> response.setReported(true)
+                        .putAllRequestsPerSecond(rates.byInstance())
+                        .putAllRequestsInFlight(rates.inFlight())
+                        .addAllInFlightEdgeIds(rates.inFlightEdges()));
         out.onNext(response.build());
         out.onCompleted();
     }

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.kernel.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the conversion of heartbeats to points. */
@@ -40,8 +41,9 @@ class UsageSamplerTest {
         sampler.sample(
                 now,
                 Map.of("node_a", json(node)),
-                RequestRates.ofEdges(
-                                Arrays.stream(edges).map(UsageSamplerTest::json).toList())
+                RequestRates.ofEdges(IntStream.range(0, edges.length)
+                                .boxed()
+                                .collect(Collectors.toMap(i -> "edge_" + i, i -> json(edges[i]))))
                         .orElse(null));
     }
 
