@@ -11,7 +11,10 @@ try {
   await page.goto(required('VT_E2E_SIGN_IN'));
   await page.locator('main#content').waitFor();
   await page.goto('/orgs/dev/apps/idle/shop/prod');
-  await page.getByRole('row', { name: /Sleeping Woken .* by an edge on port 8080/ }).first().waitFor();
+  await page
+    .getByRole('row', { name: /Sleeping Woken .* by an edge on port 8080/ })
+    .first()
+    .waitFor();
   await inspect(page, 'sleeping');
   assert.deepEqual([...errors, ...violations], []);
 } finally {

@@ -25,8 +25,8 @@ const linkFrom = async (name: string) => /^https:\S+/m.exec(await outputOf(name)
 
 /** Keycloak asks only for the password if it already has a session. */
 async function authenticate(page: Page, user: string) {
-await page.locator('#kc-form-login #password').fill('keycloak password');
-if (await page.locator('#username').isVisible()) await page.locator('#username').fill(user);
+  await page.locator('#kc-form-login #password').fill('keycloak password');
+  if (await page.locator('#username').isVisible()) await page.locator('#username').fill(user);
   await page.locator('#kc-login').click();
 }
 
@@ -63,7 +63,10 @@ async function linkAndStepUp() {
   await owner.getByLabel('Token lifetime in days').fill('30');
   await inspect(owner, 'policy-edit');
   await button(owner, 'Save').click();
-  const [tab] = await Promise.all([owner.context().waitForEvent('page'), owner.getByRole('link', { name: 'Confirm with corp' }).click()]);
+  const [tab] = await Promise.all([
+    owner.context().waitForEvent('page'),
+    owner.getByRole('link', { name: 'Confirm with corp' }).click(),
+  ]);
   await authenticate(tab, 'owner');
   await owner.getByText('30', { exact: true }).waitFor();
   await tab.close();
@@ -84,7 +87,7 @@ async function mapGroup() {
   await owner.getByRole('cell', { name: 'sales' }).waitFor();
   await inspect(owner, 'security');
   await sam.context().clearCookies();
-await signIn(sam, 'sam');
+  await signIn(sam, 'sam');
   await sam.getByRole('cell', { name: 'payroll', exact: true }).waitFor();
   await sam.context().close();
 }
@@ -121,14 +124,14 @@ try {
   await step('sign-in link', owner, enterByLink);
   await step('link and step-up', owner, linkAndStepUp);
   await step('group mapping', owner, mapGroup);
-await step('provider', owner, async () => {
+  await step('provider', owner, async () => {
     await owner.goto('/cluster/sso');
     await button(owner, 'Edit').click();
     await owner.getByLabel('The provider always requires a second factor').check();
     await inspect(owner, 'provider-edit');
     await button(owner, 'Save').click();
     await owner.getByText('Edit: done').waitFor();
-});
+  });
   await step('sign-in', ann, async () => {
     await signIn(ann, 'ann');
     await ann.getByRole('cell', { name: 'shop', exact: true }).waitFor();
@@ -146,7 +149,7 @@ await step('provider', owner, async () => {
   });
   await step('lock-out', ann, lockOut);
   await owner.goto('/cluster/sso');
-await inspect(owner, 'providers');
+  await inspect(owner, 'providers');
   assert.deepEqual([...ownerErrors, ...annErrors, ...violations], []);
 } finally {
   await browser.close();

@@ -24,7 +24,7 @@ export async function acceptInvitation(page: Page, { password }: Login) {
 }
 
 /** Runs `vt auth login` in a shell and approves it in the browser. */
-export async function approveCliLogin(page: Page, signIn?: () => Promise<void> ) {
+export async function approveCliLogin(page: Page, signIn?: () => Promise<void>) {
   let announce: (url: string) => void = () => undefined;
   const url = new Promise<string>((resolve) => (announce = resolve));
   const login = shellStep('login', (output) => {
@@ -33,7 +33,7 @@ export async function approveCliLogin(page: Page, signIn?: () => Promise<void> )
   });
   const approve = async () => {
     await page.goto(await url);
-await signIn?.();
+    await signIn?.();
     await page.getByRole('button', { name: 'Authorize' }).click();
     await page.getByRole('heading', { name: 'Device authorized' }).waitFor();
   };

@@ -37,7 +37,12 @@ export function Statement({ query, csv, showOrgs, children }: Props) {
                 rowKey={({ org, project }) => (project ?? org).id}
                 columns={[
                   { header: 'Project', cell: owner },
-                  { header: 'Subtotal', align: 'right', cell: ({ amount }) => amount, sort: ({ amount }) => Number(amount) },
+                  {
+                    header: 'Subtotal',
+                    align: 'right',
+                    cell: ({ amount }) => amount,
+                    sort: ({ amount }) => Number(amount),
+                  },
                 ]}
               />
             )}
@@ -52,7 +57,12 @@ export function Statement({ query, csv, showOrgs, children }: Props) {
                 { header: 'Meter', cell: ({ meter }) => METERS[meter].label },
                 { header: 'Quantity', cell: ({ quantity, unit }) => `${Number(quantity).toFixed(6)} ${unit}` },
                 { header: 'Price', align: 'right', cell: ({ unit_price }) => unit_price },
-                { header: 'Amount', align: 'right', cell: ({ amount }) => amount, sort: ({ amount }) => Number(amount ?? 0) },
+                {
+                  header: 'Amount',
+                  align: 'right',
+                  cell: ({ amount }) => amount,
+                  sort: ({ amount }) => Number(amount ?? 0),
+                },
               ]}
               empty={<Empty icon="list" title={`Nothing was reserved in ${statement.month}`} />}
             />

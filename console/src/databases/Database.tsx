@@ -43,7 +43,7 @@ function DatabasePage({ database }: DatabaseProps) {
             Image: <span class="mono">{database.image}</span>,
             Host: <span class="mono">{database.host}</span>,
             Node: database.node,
-Memory: formatBytes(database.memory_bytes),
+            Memory: formatBytes(database.memory_bytes),
             Disk:
               free_bytes === undefined ? (
                 formatBytes(disk_bytes)
@@ -64,7 +64,7 @@ Memory: formatBytes(database.memory_bytes),
         />
       </Section>
       {usable && <Standby database={database} />}
-<Backups database={database} usable={usable} />
+      <Backups database={database} usable={usable} />
       {usable && (
         <Section title="Attached environments" actions={<Attach database={database} environments={environments} />}>
           <Table
@@ -106,8 +106,12 @@ function Backups({ database, usable }: DatabaseProps & { usable: boolean }) {
           Store: backup.store ?? 'None; the database is not backed up',
           'Restorable since': backup.restorable_since && <Time absolute value={backup.restorable_since} />,
           'Restorable until': backup.restorable_until && <Time absolute value={backup.restorable_until} />,
-          'Except between': backup.gaps?.map(({ since, until }) => (<div key={since}><Time absolute value={since} /> and <Time absolute value={until} /></div>)),
-'WAL not stored yet': backup.pending_wal_bytes ? formatBytes(backup.pending_wal_bytes) : undefined,
+          'Except between': backup.gaps?.map(({ since, until }) => (
+            <div key={since}>
+              <Time absolute value={since} /> and <Time absolute value={until} />
+            </div>
+          )),
+          'WAL not stored yet': backup.pending_wal_bytes ? formatBytes(backup.pending_wal_bytes) : undefined,
           'Last drill': last_drill && <RunStatus run={last_drill} />,
         }}
       />

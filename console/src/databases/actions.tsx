@@ -51,12 +51,13 @@ export function Create() {
           hint: "PostgreSQL 15 or newer. Empty for the cluster's default.",
           codes: ['image_not_found'],
         },
-standby: { label: 'Run a standby on another node, with automatic failover', type: 'checkbox' },
+        standby: { label: 'Run a standby on another node, with automatic failover', type: 'checkbox' },
       }}
       command={({ name, project_id, memory, disk, image, standby }) => [
         ['vt', 'postgres', 'create', name || 'NAME', '--memory', `${memory}Mi`, '--disk', `${disk}Gi`],
         [
-          image !== '' && ['--image', image], standby && '--standby',
+          image !== '' && ['--image', image],
+          standby && '--standby',
           '--org',
           org,
           '--project',
@@ -114,11 +115,25 @@ export function Upgrade({ database }: DatabaseProps) {
           initial: database.image,
           codes: ['image_not_found', 'image_unsupported'],
         },
-name: { label: 'New database', hint: 'Only for a newer major version. Clients are refused until the data is copied to it, and are then attached to it.', codes: ['name_taken'] },
+        name: {
+          label: 'New database',
+          hint: 'Only for a newer major version. Clients are refused until the data is copied to it, and are then attached to it.',
+          codes: ['name_taken'],
+        },
       }}
-      command={({ image, name }) => ['vt', 'postgres', 'upgrade', words, '--image', image, name !== '' && ['--as', name]]}
-run={({ image, name }, key) => send('post', `${DATABASE}/upgrade`, path, { body: { image, ...(name && { name }) }, key })}
-onDone={useOpen()}
+      command={({ image, name }) => [
+        'vt',
+        'postgres',
+        'upgrade',
+        words,
+        '--image',
+        image,
+        name !== '' && ['--as', name],
+      ]}
+      run={({ image, name }, key) =>
+        send('post', `${DATABASE}/upgrade`, path, { body: { image, ...(name && { name }) }, key })
+      }
+      onDone={useOpen()}
     />
   );
 }

@@ -33,7 +33,7 @@ export function Invitation() {
           navigate('/', { replace: true });
         }}
       />
-    {linkCode && <SsoButtons verb="Or sign in with" invitation={linkCode} next="/" />}
-</EntryPage>
+      {linkCode && <SsoButtons verb="Or sign in with" invitation={linkCode} next="/" />}
+    </EntryPage>
   );
 }

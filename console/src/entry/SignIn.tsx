@@ -17,7 +17,7 @@ export function SignIn({ sessionEnded }: { sessionEnded: boolean }) {
       }
     >
       <SsoButtons verb="Sign in with" next={location.pathname + location.search} />
-<Form
+      <Form
         fields={{
           email: { label: 'Email', type: 'email', autocomplete: 'username', required: true },
           password: { label: 'Password', type: 'password', autocomplete: 'current-password', required: true },

@@ -9,7 +9,10 @@ export function SsoButtons({ verb, ...request }: { verb: string } & Omit<SsoRequ
   return (
     <>
       {useGet('/v1/auth/sso', {}).data?.providers.map((provider) => (
-        <Button key={provider} onClick={() => void goToProvider({ provider, ...request }).catch(setError)}>{`${verb} ${provider}`}</Button>
+        <Button
+          key={provider}
+          onClick={() => void goToProvider({ provider, ...request }).catch(setError)}
+        >{`${verb} ${provider}`}</Button>
       ))}
       {error !== undefined && <ErrorNotice error={error} />}
     </>

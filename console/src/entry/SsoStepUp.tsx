@@ -21,7 +21,9 @@ export function SsoStepUp({ provider, onFinish }: { provider: string; onFinish: 
   return (
     <>
       {error === undefined ? !flow && <Loading /> : <ErrorNotice error={error} />}
-      {flow && <a class="button primary" href={flow.url} target="_blank" rel="noreferrer">{`Confirm with ${provider}`}</a>}
+      {flow && (
+        <a class="button primary" href={flow.url} target="_blank" rel="noreferrer">{`Confirm with ${provider}`}</a>
+      )}
     </>
   );
 }

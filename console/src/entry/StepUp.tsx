@@ -23,32 +23,43 @@ export function promptStepUp(): Promise<boolean> {
 
 function StepUp({ onFinish }: { onFinish: (confirmed: boolean) => void }) {
   const email = queryClient.getQueryData<Caller>(callerQuery.queryKey)?.email;
-return (<Dialog title="Confirm your identity" onClose={() => onFinish(false)}>
-<p class="muted">This action requires that you authenticated in the last ten minutes.</p>
-<Loaded query={useGet('/v1/auth/methods', {})}>{({ password, provider }) => (<>
-{provider && <SsoStepUp provider={provider} onFinish={onFinish} />}
-{password && <PasswordStepUp onFinish={onFinish} />}
-{!provider && !password && (<><p>Your account has no password. To set one, open the link that this command prints for an operator.</p>
-<Command words={['vt', 'users', 'invite', email]} /></>)}
-</>)}</Loaded>
-</Dialog>);
+  return (
+    <Dialog title="Confirm your identity" onClose={() => onFinish(false)}>
+      <p class="muted">This action requires that you authenticated in the last ten minutes.</p>
+      <Loaded query={useGet('/v1/auth/methods', {})}>
+        {({ password, provider }) => (
+          <>
+            {provider && <SsoStepUp provider={provider} onFinish={onFinish} />}
+            {password && <PasswordStepUp onFinish={onFinish} />}
+            {!provider && !password && (
+              <>
+                <p>Your account has no password. To set one, open the link that this command prints for an operator.</p>
+                <Command words={['vt', 'users', 'invite', email]} />
+              </>
+            )}
+          </>
+        )}
+      </Loaded>
+    </Dialog>
+  );
 }
 
 function PasswordStepUp({ onFinish }: { onFinish: (confirmed: boolean) => void }) {
-const secondFactor = useSecondFactor();
-return (
-      <Form
-        fields={{
-          password: { label: 'Password', type: 'password', autocomplete: 'current-password', required: true },
-          totp: secondFactor.field,
-        }}
-        submitLabel="Confirm"
-        onCancel={() => onFinish(false)}
-        onSubmit={({ password, totp }) =>
-          send('post', '/v1/auth/step-up', {}, { body: { password, totp: totp || null } }).then(
-            () => onFinish(true),
-            secondFactor.onError,
-          )
-        } />
+  const secondFactor = useSecondFactor();
+  return (
+    <Form
+      fields={{
+        password: { label: 'Password', type: 'password', autocomplete: 'current-password', required: true },
+        totp: secondFactor.field,
+      }}
+      submitLabel="Confirm"
+      onCancel={() => onFinish(false)}
+      onSubmit={({ password, totp }) =>
+        send('post', '/v1/auth/step-up', {}, { body: { password, totp: totp || null } }).then(
+          () => onFinish(true),
+          secondFactor.onError,
+        )
+      }
+    />
   );
 }

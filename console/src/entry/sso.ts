@@ -1,5 +1,5 @@
 // The browser's part of a sign-in at an identity provider.
-import { send,  type Schema } from '../api';
+import { send, type Schema } from '../api';
 
 export interface SsoRequest {
   provider: string;
@@ -37,7 +37,9 @@ export function answers(response: URL, flow: Schema<'SsoFlow'>): boolean {
 export function codeOf({ searchParams }: URL): string {
   const code = searchParams.get('code');
   if (code) return code;
-  throw new Error(`the provider reported: ${searchParams.get('error_description') ?? searchParams.get('error') ?? 'no code'}`);
+  throw new Error(
+    `the provider reported: ${searchParams.get('error_description') ?? searchParams.get('error') ?? 'no code'}`,
+  );
 }
 
 /** Completes the flow that this tab started and returns the path to open, or undefined if it started none. */

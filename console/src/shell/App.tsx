@@ -28,7 +28,7 @@ export function App() {
       <Switch>
         <Route path="/invite" component={Invitation} />
         <Route path="/signin" component={SignInLink} />
-<Route path="/sso/:provider" component={SsoReturn} /> 
+        <Route path="/sso/:provider" component={SsoReturn} />
         <Route>
           <Loaded query={session}>
             {(caller) =>

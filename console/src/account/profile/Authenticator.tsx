@@ -53,11 +53,19 @@ function Enrol() {
           description={
             <div class="stack tight">
               <p>
-                Scan this code with your authenticator app, enter the key, or <a href={secret.uri}>open it in an app on this device</a>.
-                Confirming signs you out of your other browsers.
+                Scan this code with your authenticator app, enter the key, or{' '}
+                <a href={secret.uri}>open it in an app on this device</a>. Confirming signs you out of your other
+                browsers.
               </p>
-              <canvas class="qr" role="img" aria-label="QR code of the key" ref={(canvas) => { if (canvas) generate(secret.uri).toCanvas(canvas); }} />
-<Copyable text={secret.secret} label="Copy key" />
+              <canvas
+                class="qr"
+                role="img"
+                aria-label="QR code of the key"
+                ref={(canvas) => {
+                  if (canvas) generate(secret.uri).toCanvas(canvas);
+                }}
+              />
+              <Copyable text={secret.secret} label="Copy key" />
             </div>
           }
           fields={{ code: { ...AUTHENTICATOR_FIELD, codes: ['invalid_credentials'] } }}

@@ -8,8 +8,8 @@ import { Sessions } from './Sessions';
 export default function Profile() {
   const { caller } = useSession();
   const hasAuthenticator = caller.session?.authenticator ?? false;
-const provider = useGet('/v1/auth/methods', {}).data?.provider;
-const hasProviders = Boolean(useGet('/v1/auth/sso', {}).data?.providers.length);
+  const provider = useGet('/v1/auth/methods', {}).data?.provider;
+  const hasProviders = Boolean(useGet('/v1/auth/sso', {}).data?.providers.length);
   return (
     <Page
       title="Profile"
@@ -23,15 +23,27 @@ const hasProviders = Boolean(useGet('/v1/auth/sso', {}).data?.providers.length);
           Orgs: caller.orgs.map(({ name, role }) => `${name} (${role})`).join(', '),
         }}
       />
-      {hasProviders && <Section title="Single sign-on"
-description={provider ? `Your account is linked to ${provider}.` : 'Linking replaces your password and authenticator, unless you are an operator.'}
-actions={!provider && <SsoButtons verb="Link to" link reauthenticate next="/account/profile" />} />}
-{(!provider || caller.operator) && <><Section
-        title="Password"
-        description="Changing it signs you out of your other browsers."
-        actions={<ChangePassword hasAuthenticator={hasAuthenticator} />}
-      />
-      <Authenticator enabled={hasAuthenticator} /></>}
+      {hasProviders && (
+        <Section
+          title="Single sign-on"
+          description={
+            provider
+              ? `Your account is linked to ${provider}.`
+              : 'Linking replaces your password and authenticator, unless you are an operator.'
+          }
+          actions={!provider && <SsoButtons verb="Link to" link reauthenticate next="/account/profile" />}
+        />
+      )}
+      {(!provider || caller.operator) && (
+        <>
+          <Section
+            title="Password"
+            description="Changing it signs you out of your other browsers."
+            actions={<ChangePassword hasAuthenticator={hasAuthenticator} />}
+          />
+          <Authenticator enabled={hasAuthenticator} />
+        </>
+      )}
       <Sessions />
     </Page>
   );

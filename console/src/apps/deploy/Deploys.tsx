@@ -46,7 +46,12 @@ export function NotDeployed({ context }: EnvProps) {
 }
 
 export function Deploys({ context }: EnvProps) {
-return (<><Approvals context={context} /><History context={context} /></>);
+  return (
+    <>
+      <Approvals context={context} />
+      <History context={context} />
+    </>
+  );
 }
 
 function History({ context }: EnvProps) {

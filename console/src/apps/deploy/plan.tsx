@@ -48,8 +48,8 @@ async function applyPlan(context: EnvContext, source: Source, plan: Plan, dialog
   const release_id = await releaseIdOf(context, source, key);
   const options = { body: { release_id, plan_hash: plan.plan_hash, allow_destructive: plan.destructive }, key };
   if (needsApproval(source, plan))
-return send('post', '/v1/orgs/{org_id}/envs/{env_id}/deploy-approvals', envPath(context), options);
-if (source.kind !== 'rollback')
+    return send('post', '/v1/orgs/{org_id}/envs/{env_id}/deploy-approvals', envPath(context), options);
+  if (source.kind !== 'rollback')
     return send('post', '/v1/orgs/{org_id}/envs/{env_id}/deploys', envPath(context), options);
   const path = { org_id: context.org.org_id, deploy_id: source.deploy_id };
   return send('post', '/v1/orgs/{org_id}/deploys/{deploy_id}/rollbacks', path, options);
@@ -74,7 +74,7 @@ function PlanDialog({ context, source, initialPlan, onClose }: Props) {
   const [plan, setPlan] = useState(initialPlan);
   const secretsUnconfirmed = useSecrets(context).data?.number === 0 && source.kind !== 'rollback';
   const { title, words } = describe(source);
-const review = needsApproval(source, plan);
+  const review = needsApproval(source, plan);
 
   async function run({ noSecrets }: { noSecrets: boolean }, key: string) {
     if (secretsUnconfirmed && noSecrets) {
@@ -95,7 +95,8 @@ const review = needsApproval(source, plan);
 
   return (
     <ActionDialog
-      title={review ? 'Request approval' : title} submitLabel={review ? 'Request approval' : source.kind === 'rollback' ? 'Roll back' : 'Deploy'}
+      title={review ? 'Request approval' : title}
+      submitLabel={review ? 'Request approval' : source.kind === 'rollback' ? 'Roll back' : 'Deploy'}
       wide
       description={<PlanChanges context={context} plan={plan} />}
       fields={{
@@ -113,7 +114,9 @@ const review = needsApproval(source, plan);
       confirm={plan.destructive || context.env.protected ? context.env.name : undefined}
       command={() => ['vt', words, plan.destructive && '--allow-destructive', envFlags(context)]}
       run={run}
-      onDone={({ resource }) => navigate(envHref(context, review ? '/deploys' : resource ? `/deploys/${resource.id}` : ''))}
+      onDone={({ resource }) =>
+        navigate(envHref(context, review ? '/deploys' : resource ? `/deploys/${resource.id}` : ''))
+      }
       onClose={onClose}
     />
   );

@@ -25,7 +25,8 @@ export function Instances({ context }: EnvProps) {
           },
           {
             header: 'Status',
-            cell: (instance) => instance.sleep ? <SleepState sleep={instance.sleep} /> : <State value={instance.status} of={instance} />,
+            cell: (instance) =>
+              instance.sleep ? <SleepState sleep={instance.sleep} /> : <State value={instance.status} of={instance} />,
             sort: ({ status }) => status,
           },
           { header: 'Release', cell: (instance) => <ReleaseLink context={context} id={instance.release_id} /> },

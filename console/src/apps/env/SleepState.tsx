@@ -26,7 +26,8 @@ export function SleepState({ sleep }: { sleep: Sleep }) {
       {wake && (
         <p class="reason muted" title={wake.cause.address}>
           Woken <Time value={wake.at} /> by{' '}
-          {wake.cause.port ? `an ${wake.cause.source} on port ${wake.cause.port}` : 'a session'}, in {wake.duration_ms} ms
+          {wake.cause.port ? `an ${wake.cause.source} on port ${wake.cause.port}` : 'a session'}, in {wake.duration_ms}{' '}
+          ms
         </p>
       )}
     </>

@@ -40,7 +40,7 @@ class ReconcilerRunnerTest {
             }
         };
         try (ReconcilerRunner runner =
-                new ReconcilerRunner(List.of(daily), server.state(), term::get, (_, _, _) -> {})) {
+                new ReconcilerRunner(List.of(daily), server.control().store(), term::get, (_, _, _) -> {})) {
             runner.start();
             assertThat(idle.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(ran.getCount()).isOne();
