@@ -23,7 +23,8 @@ all_steps() { printf '%s\n' up deploy edge instance busy race without_server con
 of() { operator instances list --json | jq -er --arg name "$1" ".items[] | select(.process_type == \$name and .status == \"ready\") | $2"; }
 is() { of "$@" >/dev/null || { sleep 1 && false; }; }
 inside() { operator exec --process "$1" -- sh -c "$2" </dev/null; }
-all_asleep() { expect_within 120 no_vms "${1:-2}"; }
+all_asleep() { expect_within 120 no_vms 2; }
+no_containers() { [[ $(on 3 ip -o link show type veth) != *'alias vt node_'* ]]; }
 logged() { grep -c "$1" "$home/agent-2.log" || true; }
 
 step_up() { sleep_cluster_up; }
@@ -128,7 +129,7 @@ step_container() {
     '[[volumes]]' 'name = "data"' 'size = "1Gi"' | deploy notes
   inside notes 'echo kept > /data/note'
   for _ in 1 2 3; do
-    all_asleep 3
+    expect_within 120 no_containers
     fetch notes >/dev/null
   done
   expect_within 30 is notes '.restart_count == 0 and .sleep.last_wake.cold and .sleep.state == "sleeping"'

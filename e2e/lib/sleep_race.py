@@ -14,6 +14,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 BURST = 10
+# The agent deletes the previous state just after it has delivered the held connections.
+SETTLE_SECONDS = 0.4
 SLEEP_TIMEOUT_SECONDS = 120
 
 
@@ -55,6 +57,7 @@ def race(edge: str, tls: ssl.SSLContext, hostname: str, state: Path, rounds: int
                 start = random.uniform(0.1, 1.5) if number % 3 else 0
             delays = [start + random.uniform(0, 0.03) * position for position in range(BURST)]
             succeeded += len(list(pool.map(lambda delay: request(edge, tls, hostname, delay), delays)))
+            time.sleep(SETTLE_SECONDS)
     return succeeded
 
 
