@@ -30,7 +30,7 @@ commit=0123456789abcdef0123456789abcdef01234567
 token_url="http://[fd99::6]:8081/token?sha=$commit"
 pull_request='repository_id=42&event_name=pull_request'
 
-all_steps() { printf '%s\n' up database trust github refused gitlab deploy console many nothing_left; }
+all_steps() { printf '%s\n' up database trust github refused gitlab deploy console servers many forks nothing_left; }
 
 fetch() { on "$client_host" curl -fsS --max-time 60 --cacert "$home/services/pebble-root.pem" "$@"; }
 sql() { operator postgres connect "$1" -- -qAt -v ON_ERROR_STOP=1 -c "$2" </dev/null; }
@@ -121,7 +121,7 @@ step_database() {
   sql main "CREATE TABLE visits (id serial, email text); INSERT INTO visits (email) SELECT 'real@example.com' FROM generate_series(1, 41)"
   local written
   written=$(date -u -d '1 second' +%FT%T)
-  operator postgres attach main --env prod >/dev/null
+  operator postgres attach main --env prod --yes >/dev/null
   expect_within 120 holds "$(org_path)/databases" ".items[0].backup.restorable_until > \"$written\""
 }
 
@@ -237,12 +237,19 @@ up_range() {
   done
 }
 
-step_many() {
+step_servers() {
   join_servers
+  expect_within 300 all_vote
+}
+
+step_many() {
   operator preview enable --lifetime 1m --max-previews 50 --no-password --sleep-after 5m >/dev/null
   up_range 1 20
   kill_leader
   up_range 21 46
+}
+
+step_forks() {
   operator preview enable --database main --scrub "$home/scrub.sql" >/dev/null
   up_range 47 49
   kill_leader

@@ -20,7 +20,6 @@ async function submit(opener: string, values: Record<string, string>, submitLabe
 try {
   await page.goto(required('VT_E2E_INVITATION'));
   await acceptInvitation(page, { email: 'owner@example.com', password: 'correct horse battery staple' });
-  await page.locator('main#content').waitFor();
   await page.goto('/orgs/dev/apps/stock/blog/prod/previews');
   await submit('Enable previews', { 'Lifetime in hours': '5' }, 'Save');
   await submit('Deploy preview', {
