@@ -1,5 +1,5 @@
-import { apiUrl, hasCode, useGet, useList, useOrg } from '../api';
-import { Notice, Page, Select, useSearchParam } from '../ui';
+import { apiUrl, useGet, useList, useOrg } from '../api';
+import { Page, Select, useSearchParam } from '../ui';
 import { Budgets } from './Budgets';
 import { POLL_MS } from './meters';
 import { Prices, SetPrices } from './Prices';
@@ -32,17 +32,11 @@ export function OrgBilling() {
   const options = [{ value: '', label: 'Whole org' }, ...projects.map(({ id, name }) => ({ value: id, label: name }))];
   return (
     <Page title="Billing" description="What this org has reserved, by calendar month in UTC.">
-      {hasCode(statement.error, 'insufficient_scope') ? (
-        <Notice>Statements and budgets need the permission billing:read, which the owners of this org have.</Notice>
-      ) : (
-        <>
-          <Statement query={statement} csv={apiUrl(`${template}/csv`, path, query)}>
-            {select}
-            <Select label="Project" value={project_id} options={options} onChange={setProject} />
-          </Statement>
-          <Budgets holders={options} />
-        </>
-      )}
+      <Statement query={statement} csv={apiUrl(`${template}/csv`, path, query)}>
+        {select}
+        <Select label="Project" value={project_id} options={options} onChange={setProject} />
+      </Statement>
+      <Budgets holders={options} />
       <Prices />
     </Page>
   );

@@ -1,4 +1,4 @@
-import { send, useGet, useOrg, type Schema } from '../api';
+import { hasCode, send, useGet, useOrg, type Schema } from '../api';
 import { Action, Empty, Loaded, Meter, Section, Status, Table } from '../ui';
 import { POLL_MS } from './meters';
 
@@ -11,6 +11,7 @@ const template = (projectId: string) =>
 export function Budgets({ holders }: { holders: { value: string; label: string }[] }) {
   const { org_id, name: org } = useOrg();
   const budgets = useGet('/v1/orgs/{org_id}/budgets', { org_id }, { poll: POLL_MS });
+  if (hasCode(budgets.error, 'insufficient_scope')) return null;
   const flags = (id: string) => [
     '--org',
     org,
@@ -20,7 +21,6 @@ export function Budgets({ holders }: { holders: { value: string; label: string }
     <Action
       label="Set budget"
       description="The org's alert channels are notified at 80% and 100%. A budget never stops a workload."
-      needs="owner"
       fields={{
         project_id: { label: 'Applies to', type: 'select', options: holders },
         amount: { label: 'Amount per month', required: true },
@@ -36,7 +36,6 @@ export function Budgets({ holders }: { holders: { value: string; label: string }
       label="Remove"
       title={`Remove the budget of ${name}`}
       small
-      needs="owner"
       command={() => ['vt', 'billing', 'budgets', 'unset', flags(project_id)]}
       run={(_, key) => send('delete', template(project_id), { org_id, project_id }, { key })}
     />

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Schema } from '../api';
+import { hasCode, type Schema } from '../api';
 import { Empty, Icon, Loaded, Notice, Section, Stat, Table, type Loadable } from '../ui';
 import { METERS } from './meters';
 
@@ -13,6 +13,13 @@ interface Props {
 }
 
 export function Statement({ query, csv, showOrgs, children }: Props) {
+  if (hasCode(query.error, 'insufficient_scope')) {
+    return (
+      <Section title="Statement" actions={children}>
+        <Notice>Statements need the scope billing:read. If you have it on a project, select that project.</Notice>
+      </Section>
+    );
+  }
   const owner = ({ org, project }: Pick<Schema<'StatementLine'>, 'org' | 'project'>) =>
     `${showOrgs ? `${org.name} / ` : ''}${project?.name ?? 'No project'}`;
   const actions = (
