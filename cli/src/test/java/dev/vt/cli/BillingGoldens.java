@@ -26,7 +26,7 @@ final class BillingGoldens extends GoldenCases {
         both(
                 "billing-prices-list",
                 "billing prices list",
-                api -> api.on("GET /v1/billing/prices", Fixtures.page(PRICES)));
+                api -> api.on("GET /v1/billing/prices", "{\"items\":[" + PRICES + "]}"));
         text(
                 "billing-prices-set",
                 "billing prices set memory=4 site=10 --currency eur",
@@ -35,11 +35,11 @@ final class BillingGoldens extends GoldenCases {
         both(
                 "billing-budgets-list",
                 "billing budgets list",
-                api -> api.on("GET " + O + "/budgets", Fixtures.page(BUDGET)));
+                api -> api.on("GET " + O + "/budgets", "{\"items\":[" + BUDGET + "]}"));
         text(
                 "billing-budgets-set",
                 "billing budgets set 8",
-                api -> changed(api, "PUT " + O + "/budget", "budgets.set", BUDGET));
+                api -> changed(api, "PUT " + O + "/budget", "budgets.set", BUDGET.replaceFirst(",\"state.*", "}")));
         text(
                 "billing-budgets-unset",
                 "billing budgets unset",

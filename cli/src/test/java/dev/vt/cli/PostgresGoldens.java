@@ -23,7 +23,8 @@ final class PostgresGoldens extends GoldenCases {
                 {"id":"%s","org_id":"%s","created_at":"2030-01-01T00:00:00Z","updated_at":"2030-01-01T00:00:00Z","resource_version":3,
                 "name":"main","status":"%s",%s"host":"postgres.db.pg-main.acme.vt.internal","image":"postgres:17","memory_bytes":1073741824,
                 "disk_bytes":10737418240,"server_app":"pg-main","attachments":[{"env_id":"%s","variable":"DATABASE_URL","ready":true}],
-                "backup":{"store":"main","restorable_since":"2030-01-01T00:00:09.5Z","restorable_until":"2030-01-02T03:04:05.5Z"}}""".formatted(ID, ORG, status, more, ENV);
+                "backup":{"gaps":[{"since":"2030-01-01T12:00:00.5Z","until":"2030-01-01T12:01:00.5Z"}],
+                "store":"main","restorable_since":"2030-01-01T00:00:09.5Z","restorable_until":"2030-01-02T03:04:05.5Z"}}""".formatted(ID, ORG, status, more, ENV);
     }
 
     private static Consumer<StubApi> answering(String call, String operation, String afterwards) {

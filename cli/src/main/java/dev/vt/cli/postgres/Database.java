@@ -40,7 +40,7 @@ record Database(
             long pendingWalBytes,
             String error) {}
 
-    record Gap(String since, Instant until) {}
+    record Gap(String since, String until) {}
 
     record Standby(
             String status,

@@ -1,5 +1,6 @@
 package dev.vt.cli.postgres;
 
+import java.time.Instant;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Text;
@@ -49,7 +50,7 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
                         session,
                         "except between",
                         Text.time(gap.since()) + " and "
-                                + Text.time(gap.until().plusSeconds(1).toString())));
+                                + Text.time(Instant.parse(gap.until()).plusSeconds(1).toString())));
         line(
                 session,
                 "WAL not stored",
