@@ -2,7 +2,7 @@ package dev.vt.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.agent.network.TapNetwork;
+import dev.vt.agent.boot.TapNames;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.FakeServer;
 import dev.vt.agent.testing.Workloads;
@@ -225,9 +225,9 @@ class AgentOnQemuTest extends AgentOnVms {
         server.send(Workloads.vms(NODE, 1, web.vm("db", 1)));
         server.awaitVm(id, 1, "running", BOOT);
         assertThat(get(web)).contains("200 OK");
-        assertThat(Path.of("/sys/class/net", TapNetwork.tapName(id), "address"))
+        assertThat(Path.of("/sys/class/net", TapNames.tapName(id), "address"))
                 .as("its gateway, wherever it moves")
-                .hasContent(TapNetwork.GATEWAY_MAC);
+                .hasContent(TapNames.GATEWAY_MAC);
         assertThat(shell(id, "echo kept > /mine; cat /etc/hostname")).isEqualTo("db\n");
         awaitSnapshot();
 

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.vt.agent.network.TapNetwork;
+import dev.vt.agent.boot.TapNames;
 import dev.vt.agent.testing.AgentProcess;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.FakeServer;
@@ -251,7 +251,7 @@ abstract class AgentOnVms {
         ProcessHandle.allProcesses()
                 .filter(process -> process.info().commandLine().orElse("").contains(id))
                 .forEach(process -> found.add("process " + process.pid()));
-        if (Files.exists(Path.of("/sys/class/net", TapNetwork.tapName(id)))) {
+        if (Files.exists(Path.of("/sys/class/net", TapNames.tapName(id)))) {
             found.add("tap");
         }
         for (String hierarchy : List.of("memory", "cpu", "pids", "systemd", ".")) {

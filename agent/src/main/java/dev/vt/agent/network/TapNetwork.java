@@ -2,8 +2,8 @@ package dev.vt.agent.network;
 
 import dev.vt.agent.boot.BootException;
 import dev.vt.agent.boot.BootResources;
+import dev.vt.agent.boot.TapNames;
 import dev.vt.api.node.WorkloadSpec;
-import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
@@ -16,7 +16,6 @@ import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import dev.vt.runtime.host.NetworkNamespace;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,12 +44,6 @@ public final class TapNetwork implements BootResources.Network {
     private static final Logger log = LoggerFactory.getLogger(TapNetwork.class);
     private static final String GATEWAY = "fe80::1";
 
-    /**
-     * The same on all nodes, because a live-migrated guest caches its gateway's MAC address for 30 s and would lose
-     * connectivity.
-     */
-    public static final String GATEWAY_MAC = "02:00:00:00:00:01";
-
     private static final int MAX_JOINED = 3;
     private static final Path NETWORK_DEVICES = Path.of("/sys/class/net");
     private static final Pattern FAILED_LINE = Pattern.compile("Command failed [^:]*:(\\d+)");
@@ -75,35 +68,21 @@ public final class TapNetwork implements BootResources.Network {
         this.isolated = isolated;
     }
 
-    /** Returns {@code vt} followed by the last 11 characters of the id. */
-    public static String tapName(String id) {
-        return "vt" + id.substring(Math.max(0, id.length() - 11));
-    }
-
     /** Returns the tap name for a joined network. Number 1 is {@code eth1}. */
     private static String joinedTap(String id, int number) {
-        return "v" + number + tapName(id).substring(2);
+        return "v" + number + TapNames.tapName(id).substring(2);
     }
 
     /** Returns all tap names that an instance or VM may use. */
     private static Stream<String> taps(String id) {
         return Stream.concat(
-                Stream.of(tapName(id)), IntStream.rangeClosed(1, MAX_JOINED).mapToObj(n -> joinedTap(id, n)));
+                Stream.of(TapNames.tapName(id)),
+                IntStream.rangeClosed(1, MAX_JOINED).mapToObj(n -> joinedTap(id, n)));
     }
 
     /** Returns the name of the container's end of the veth pair. */
     private static String peerName(String id) {
-        return "vp" + tapName(id).substring(2);
-    }
-
-    /** Returns {@code 02} followed by the first five bytes of the id's SHA-256. */
-    public static String mac(String id) {
-        byte[] hash = Digests.sha256(id.getBytes(StandardCharsets.UTF_8));
-        StringBuilder mac = new StringBuilder("02");
-        for (int i = 0; i < 5; i++) {
-            mac.append(String.format(":%02x", hash[i]));
-        }
-        return mac.toString();
+        return "vp" + TapNames.tapName(id).substring(2);
     }
 
     /** Enables forwarding and assigns the node's overlay address to the host. */
@@ -159,8 +138,8 @@ public final class TapNetwork implements BootResources.Network {
         if (!isolated.getAsBoolean()) {
             throw new BootException("network_setup_failed", "filter", null);
         }
-        String tap = tapName(instanceId);
-        String mac = mac(instanceId);
+        String tap = TapNames.tapName(instanceId);
+        String mac = TapNames.mac(instanceId);
         detach(instanceId);
         String made = switch (kind) {
             case TAP -> "tuntap add dev " + tap + " mode tap user " + owner.getAsInt();
@@ -177,7 +156,7 @@ public final class TapNetwork implements BootResources.Network {
 
     @Override
     public void open(String instanceId, WorkloadSpec.Network network) {
-        open(tapName(instanceId), instanceId, network, List.of());
+        open(TapNames.tapName(instanceId), instanceId, network, List.of());
     }
 
     /** Creates a device, leaves it down and labels it as this node's. */
@@ -186,7 +165,7 @@ public final class TapNetwork implements BootResources.Network {
                 new Step("tap", made),
                 new Step(
                         "tap",
-                        "link set dev " + tap + " address " + GATEWAY_MAC + " alias \"" + alias
+                        "link set dev " + tap + " address " + TapNames.GATEWAY_MAC + " alias \"" + alias
                                 + "\" addrgenmode none"),
                 new Step("group", "link set dev " + tap + " group " + group)));
         try {
@@ -201,7 +180,7 @@ public final class TapNetwork implements BootResources.Network {
 
     /** Installs the anti-spoofing rules for a device that is down, then brings it up and routes to it. */
     private void open(String tap, String instanceId, WorkloadSpec.Network network, List<Step> before) {
-        String mac = mac(instanceId);
+        String mac = TapNames.mac(instanceId);
         String address = network.address();
         guarded().add(tap);
         try {
@@ -235,10 +214,10 @@ public final class TapNetwork implements BootResources.Network {
         if (owner.isEmpty()) {
             return List.of();
         }
-        String tap = tapName(standbyId);
+        String tap = TapNames.tapName(standbyId);
         detach(standbyId);
         make(tap, "tuntap add dev " + tap + " mode tap user " + owner.getAsInt());
-        return List.of(new VmSpec.Nic(tap, mac(standbyId), 0));
+        return List.of(new VmSpec.Nic(tap, TapNames.mac(standbyId), 0));
     }
 
     /** Renames the standby VM's tap. The VMM holds it open, so the name does not matter to it. */
@@ -247,10 +226,14 @@ public final class TapNetwork implements BootResources.Network {
         if (!isolated.getAsBoolean()) {
             throw new BootException("network_setup_failed", "filter", null);
         }
-        String tap = tapName(instanceId);
+        String tap = TapNames.tapName(instanceId);
         detach(instanceId);
-        open(tap, instanceId, network, List.of(new Step("tap", "link set dev " + tapName(standbyId) + " name " + tap)));
-        return List.of(new VmSpec.Nic(tap, mac(instanceId), network.mtu()));
+        open(
+                tap,
+                instanceId,
+                network,
+                List.of(new Step("tap", "link set dev " + TapNames.tapName(standbyId) + " name " + tap)));
+        return List.of(new VmSpec.Nic(tap, TapNames.mac(instanceId), network.mtu()));
     }
 
     /**

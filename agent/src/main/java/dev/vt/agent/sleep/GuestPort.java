@@ -1,6 +1,6 @@
 package dev.vt.agent.sleep;
 
-import dev.vt.agent.network.TapNetwork;
+import dev.vt.agent.boot.TapNames;
 import dev.vt.os.PacketSocket;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +20,8 @@ final class GuestPort {
     private long socketIndex;
 
     GuestPort(String instanceId) {
-        this.device = Path.of("/sys/class/net", TapNetwork.tapName(instanceId));
-        this.mac = HexFormat.ofDelimiter(":").parseHex(TapNetwork.mac(instanceId));
+        this.device = Path.of("/sys/class/net", TapNames.tapName(instanceId));
+        this.mac = HexFormat.ofDelimiter(":").parseHex(TapNames.mac(instanceId));
     }
 
     synchronized SleepNetwork.Traffic traffic() throws IOException {

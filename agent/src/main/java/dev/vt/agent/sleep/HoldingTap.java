@@ -1,6 +1,6 @@
 package dev.vt.agent.sleep;
 
-import dev.vt.agent.network.TapNetwork;
+import dev.vt.agent.boot.TapNames;
 import dev.vt.api.node.SleepStatus;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.os.NativeBuffer;
@@ -48,7 +48,7 @@ public final class HoldingTap implements SleepNetwork {
     private volatile boolean closed;
 
     public HoldingTap(String nodeId) {
-        this.name = "vz" + TapNetwork.tapName(nodeId).substring(2);
+        this.name = "vz" + TapNames.tapName(nodeId).substring(2);
         this.group = FilterScope.of(nodeId).group();
     }
 
@@ -114,7 +114,7 @@ public final class HoldingTap implements SleepNetwork {
         TapDevice tap = TapDevice.temporary(name);
         try {
             ip("link set dev %1$s address %2$s group %3$d arp off addrgenmode none\nlink set dev %1$s up"
-                    .formatted(name, TapNetwork.GATEWAY_MAC, group));
+                    .formatted(name, TapNames.GATEWAY_MAC, group));
         } catch (IOException e) {
             tap.close();
             throw e;

@@ -2,6 +2,7 @@ package dev.vt.agent.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.agent.boot.TapNames;
 import org.junit.jupiter.api.Test;
 
 class TapNetworkTest {
@@ -9,13 +10,13 @@ class TapNetworkTest {
 
     @Test
     void aTapsNameFitsTheKernelAndEndsAsTheIdDoes() {
-        assertThat(TapNetwork.tapName(ID)).isEqualTo("vtn5p6r7s8t9v");
-        assertThat(TapNetwork.tapName(ID)).hasSizeLessThan(16);
+        assertThat(TapNames.tapName(ID)).isEqualTo("vtn5p6r7s8t9v");
+        assertThat(TapNames.tapName(ID)).hasSizeLessThan(16);
     }
 
     @Test
     void macIsLocalUnicastAndAlwaysTheSame() {
-        assertThat(TapNetwork.mac(ID)).matches("02(:[0-9a-f]{2}){5}").isEqualTo(TapNetwork.mac(ID));
-        assertThat(TapNetwork.mac(ID)).isNotEqualTo(TapNetwork.mac(ID + "x"));
+        assertThat(TapNames.mac(ID)).matches("02(:[0-9a-f]{2}){5}").isEqualTo(TapNames.mac(ID));
+        assertThat(TapNames.mac(ID)).isNotEqualTo(TapNames.mac(ID + "x"));
     }
 }

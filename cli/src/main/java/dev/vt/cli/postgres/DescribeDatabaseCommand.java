@@ -1,11 +1,11 @@
 package dev.vt.cli.postgres;
 
-import java.time.Instant;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.manifest.Sizes;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
@@ -50,7 +50,9 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
                         session,
                         "except between",
                         Text.time(gap.since()) + " and "
-                                + Text.time(Instant.parse(gap.until()).plusSeconds(1).toString())));
+                                + Text.time(Instant.parse(gap.until())
+                                        .plusSeconds(1)
+                                        .toString())));
         line(
                 session,
                 "WAL not stored",

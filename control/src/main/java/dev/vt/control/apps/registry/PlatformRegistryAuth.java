@@ -3,7 +3,6 @@ package dev.vt.control.apps.registry;
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.iam.org.Orgs;
-import dev.vt.control.server.recovery.BackupOptions.Action;
 import dev.vt.images.registry.RegistryAccess;
 import dev.vt.images.registry.RegistryAuth;
 import dev.vt.images.registry.RegistryException;

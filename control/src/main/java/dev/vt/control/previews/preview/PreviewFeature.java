@@ -74,7 +74,7 @@ public final class PreviewFeature extends ResourceFeature<Preview, PreviewEvent>
     }
 
     private ObjectNode json(Preview preview) {
-        return RecordJson.write(PreviewResponse.of(preview, services));
+        return RecordJson.write(PreviewViews.of(preview, services));
     }
 
     private Reply change(Call call, Consumer<Draft> attempt) {
