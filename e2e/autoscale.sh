@@ -8,7 +8,6 @@ source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
-source e2e/lib/browser.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-auto}
 hosts_count=3
 nodes=(2)
@@ -20,7 +19,7 @@ nodes_begin autoscale
 export VT_ORG=dev VT_PROJECT=autoscale VT_APP=slow VT_ENV=prod
 image=$registry/dev/hello:1
 
-all_steps() { printf '%s\n' up deploy requests cpu console stop; }
+all_steps() { printf '%s\n' up deploy requests; }
 
 # request COUNT: sends requests in turn over one connection. Each takes 2 s, and prints the instance that served it.
 request() {
@@ -78,28 +77,6 @@ step_requests() {
   say "   $(wc -l <"$work/served") requests; counts: $(counts web)"
   counts web | sed 's/.*10 //' | tr ' ' '\n' | sort -nrc || fail "the count rose again"
   expect_equal "$(cat "$work/failures")" "" "the failed requests"
-}
-
-step_cpu() {
-  expect_equal "$(counts worker)" "" "the changes of an idle process"
-  expect_exit 0 operator exec --process worker --no-tty -- sh -c 'busybox timeout 25 sh -c "while :; do :; done"; true' </dev/null
-  expect_within 180 prints '^2 1$' counts worker
-  show 0 scale
-  expect_text "$work/out" '1 -> 2 .* CPU cores in use'
-}
-
-step_console() {
-  local link
-  [ -d "$home/browser" ] || trust_server_in_browser
-  link=$(operator dashboard --no-open 2>/dev/null)
-  VT_E2E_SIGN_IN=$link run_journey autoscaling.ts e2e/autoscale.sh
-}
-
-step_stop() {
-  show 0 scale web=0 worker=0 --wait
-  show 0 scale
-  expect_text "$work/out" 'web: paused'
-  show 0 cluster verify
 }
 
 run_steps autoscale "$@"

@@ -33,7 +33,6 @@ need_packages() {
       stock) wanted+=(mmdebstrap libnss3-tools) ;;
       previews) wanted+=(unbound buildah python3-yaml) ;;
       routes) wanted+=(mmdebstrap unbound npm python3-grpcio) ;;
-      portable) wanted+=(mmdebstrap debian-archive-keyring qemu-user) ;;
       monitoring) wanted+=(prometheus python3) ;;
       rival) wanted+=(etcd-server wrk) ;;
       http-rival) wanted+=(nginx caddy nghttp2-client python3) ;;

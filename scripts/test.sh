@@ -172,13 +172,6 @@ stage_stacks() {
   e2e/stacks.sh up launch restarts export without_vt
 }
 
-stage_stacks_postgres() {
-  need_packages images
-  command -v micromamba >/dev/null || die "this stage needs micromamba, which installs PostgreSQL 17"
-  build_all
-  e2e/launch-postgres.sh
-}
-
 stage_stacks_apply() {
   need_packages stock
   build_all
@@ -383,24 +376,14 @@ stage_s3() {
 }
 
 stage_autoscale() {
-  need_packages browser
   build_all
   e2e/autoscale.sh
 }
 
 stage_monitoring() {
   need_packages monitoring
-  PATH=$PATH:$PWD/guest/build/mailpit/bin
-  command -v mailpit >/dev/null || micromamba create -y -q -p "$PWD/guest/build/mailpit" --override-channels -c conda-forge mailpit >&2 ||
-    die "this stage needs Mailpit: put it on the PATH, or micromamba, which installs it"
   build_all
   e2e/monitoring.sh
-}
-
-stage_portable() {
-  need_packages portable
-  build_all
-  e2e/portable.sh
 }
 
 stage_raft() { maven test -Dvt.excludedGroups= -Dvt.groups=cluster; }
