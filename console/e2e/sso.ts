@@ -38,7 +38,8 @@ async function signIn(page: Page, user: string) {
 
 async function enterByLink() {
   await owner.goto(await linkFrom('link'));
-  await owner.getByRole('link', { name: 'Profile' }).click();
+  await owner.locator('main#content').waitFor();
+  await owner.goto('/account/profile');
   await button(owner, 'Set up authenticator').click();
   await owner.getByText('Your account has no password').waitFor();
   await inspect(owner, 'step-up-without-password');
@@ -78,6 +79,7 @@ async function mapGroup() {
   await sam.getByText('gives a role to any of your groups').waitFor();
   await inspect(sam, 'unmapped');
 
+  await owner.goto('/orgs/dev/security');
   await button(owner, 'Map group').click();
   const dialog = owner.getByRole('dialog');
   await dialog.getByLabel('Group', { exact: true }).fill('sales');
