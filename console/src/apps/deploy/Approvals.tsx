@@ -63,7 +63,9 @@ function Decide({ context, approval: { id, org_id, request } }: EnvProps & { app
         preview={() => (
           <div class="diff plan">
             {request.changes.map((line) => (
-              <div key={line}>{line}</div>
+              <div key={line} class="same">
+                {line}
+              </div>
             ))}
           </div>
         )}
