@@ -73,7 +73,8 @@ step_race() {
   local targets cancelled suspended
   cancelled=$(logged 'suspend cancelled') suspended=$(logged 'idle, suspended')
   mapfile -t targets < <(operator instances list --json | jq -r '.items[] | select(.status == "ready") | "\(.process_type).apps.internal=\(.id)"')
-  expect_equal "$(on 1 python3 e2e/lib/sleep_race.py fd99::2 "$home/ca.pem" "$home/agent-2/sleep" 1000 "${targets[@]}")" 1000 "successful requests"
+  expect_equal "$(on 1 python3 e2e/lib/sleep_race.py fd99::2 "$home/ca.pem" "$home/agent-2/sleep" "$run/2/secrets/sleep" 1000 "${targets[@]}")" \
+    1000 "successful requests"
   cancelled=$(($(logged 'suspend cancelled') - cancelled)) suspended=$(($(logged 'idle, suspended') - suspended))
   say "   1000 requests succeeded; $cancelled suspends were cancelled and $suspended completed"
   ((cancelled > 0 && suspended > 0)) || fail "the requests did not race with suspends"
@@ -114,7 +115,6 @@ step_pool() {
   fetch web >/dev/null &
   waiting=$!
   expect_within 40 is web '.sleep.reason == "sleep_pool_full"'
-  show 0 status
   inside blog 'busybox rm /tmp/vt-keep-awake'
   wait $waiting
 }

@@ -1,6 +1,6 @@
 """Sends HTTPS requests at the moments when instances fall asleep, and fails unless each one succeeds at the first attempt.
 
-usage: sleep_race.py EDGE CA_FILE STATE_DIRECTORY REQUESTS HOSTNAME=INSTANCE_ID...
+usage: sleep_race.py EDGE CA_FILE STATE_DIRECTORY KEY_DIRECTORY REQUESTS HOSTNAME=INSTANCE_ID...
 """
 
 import email.utils
@@ -34,18 +34,18 @@ def request(edge: str, tls: ssl.SSLContext, hostname: str, delay: float) -> None
         sys.exit(f"the clock of {hostname} is wrong: {response.headers['Date']}")
 
 
-def await_suspend(state: Path) -> float:
-    """Returns the seconds until the agent started to write the instance's state."""
+def await_file(file: Path) -> float:
+    """Returns the seconds waited. A suspend starts by creating the state file, and ends by writing its key."""
     began = time.monotonic()
-    while not state.exists():
+    while not file.exists():
         if time.monotonic() - began > SLEEP_TIMEOUT_SECONDS:
-            sys.exit(f"{state.name} did not fall asleep")
+            sys.exit(f"{file.name} did not fall asleep")
         time.sleep(0.005)
     return time.monotonic() - began
 
 
-def race(edge: str, tls: ssl.SSLContext, hostname: str, state: Path, rounds: int) -> int:
-    """Starts bursts in turn during a suspend, around its end, and at the expected start of the next one."""
+def race(edge: str, tls: ssl.SSLContext, hostname: str, state: Path, key: Path, rounds: int) -> int:
+    """Starts bursts in turn during a suspend, at its end, and at the expected start of the next one."""
     idle = 0.0
     succeeded = 0
     with ThreadPoolExecutor(BURST) as pool:
@@ -53,8 +53,10 @@ def race(edge: str, tls: ssl.SSLContext, hostname: str, state: Path, rounds: int
             if number % 3 == 2:
                 start = max(0.0, idle - random.uniform(0, 0.15))
             else:
-                idle = await_suspend(state)
-                start = random.uniform(0.1, 1.5) if number % 3 else 0
+                idle = await_file(state)
+                if number % 3 == 1:
+                    await_file(key)
+                start = random.uniform(0, 0.1)
             delays = [start + random.uniform(0, 0.03) * position for position in range(BURST)]
             succeeded += len(list(pool.map(lambda delay: request(edge, tls, hostname, delay), delays)))
             time.sleep(SETTLE_SECONDS)
@@ -62,11 +64,12 @@ def race(edge: str, tls: ssl.SSLContext, hostname: str, state: Path, rounds: int
 
 
 def main() -> None:
-    edge, ca_file, states, requests, *pairs = sys.argv[1:]
+    edge, ca_file, states, keys, requests, *pairs = sys.argv[1:]
     tls = ssl.create_default_context(cafile=ca_file)
     rounds = int(requests) // BURST // len(pairs)
     with ThreadPoolExecutor(len(pairs)) as pool:
-        races = [pool.submit(race, edge, tls, hostname, Path(states, instance), rounds) for hostname, instance in (pair.split("=") for pair in pairs)]
+        targets = (pair.split("=") for pair in pairs)
+        races = [pool.submit(race, edge, tls, hostname, Path(states, instance), Path(keys, instance), rounds) for hostname, instance in targets]
         print(sum(each.result() for each in races))
 
 

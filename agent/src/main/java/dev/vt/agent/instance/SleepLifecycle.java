@@ -70,6 +70,9 @@ final class SleepLifecycle {
 
     private final AtomicBoolean evicted = new AtomicBoolean();
     private volatile Idleness idleness;
+    /** The guest reports a session only once it has been opened. */
+    private volatile Instant sessionOpensBy = Instant.MIN;
+
     private Instant nextSample = Instant.MIN;
     private Instant deadline = Instant.MAX;
     private @Nullable Instant bootQueuedAt;
@@ -115,12 +118,14 @@ final class SleepLifecycle {
 
     /** Blocks until the instance is awake, and restarts its idle time. Returns false if it could not wake. */
     boolean wakeForSession() {
-        return !state.record().maySleep()
-                || request(Cause.SESSION)
-                        .served()
-                        .copy()
-                        .completeOnTimeout(false, SleepStatus.WAKE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                        .join();
+        if (!state.record().maySleep()) {
+            return true;
+        }
+        CompletableFuture<Boolean> served = request(Cause.SESSION).served().copy();
+        served.completeOnTimeout(false, SleepStatus.WAKE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        boolean awake = served.join();
+        sessionOpensBy = now().plus(GUEST_TIMEOUT);
+        return awake;
     }
 
     private Request request(Cause cause) {
@@ -279,7 +284,7 @@ final class SleepLifecycle {
     }
 
     private boolean isIdle(GuestChannel channel, Duration after) throws IOException, InterruptedException {
-        GuestActivity guest = channel.activity(GUEST_TIMEOUT);
+        GuestActivity guest = now().isBefore(sessionOpensBy) ? GuestActivity.SESSION : channel.activity(GUEST_TIMEOUT);
         idleness = idleness.with(new Idleness.Sample(
                 now(), guest, network.traffic(id), driver().stats(id).cpuMicros()));
         return idleness.hasLasted(after, now());

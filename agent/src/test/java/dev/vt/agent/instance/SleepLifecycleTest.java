@@ -130,12 +130,14 @@ class SleepLifecycleTest extends SimulatedInstances {
     }
 
     @Test
-    void aSessionWakesTheInstance() {
-        asleep(app(ID));
+    void aSessionWakesTheInstanceAndGetsTimeToOpen() {
+        asleep(app(ID).sleepAfter(1));
 
         assertThat(instances.wakeForSession(ID)).isPresent();
 
         assertThat(sleep(ID).lastWake().cause()).isEqualTo(SleepStatus.Cause.SESSION);
+        timeline.advance(Duration.ofSeconds(5));
+        Await.until("the session keeps it awake", () -> sleep(ID).reason() == Reason.SESSION);
     }
 
     @Test
