@@ -32,6 +32,7 @@ nodes_end() {
     hosts_down
     find /sys/fs/cgroup -depth -type d -path "*/vt-vms-vtw$tag*" -exec rmdir {} + || status=1
     if compgen -G "/var/run/wireguard/vtw$tag*" >/dev/null; then say "FAILED: WireGuard devices are left"; status=1; fi
+    for secrets in "$run"/*/secrets; do ! mountpoint -q "$secrets" || umount "$secrets"; done
     rm -rf --one-file-system "$home" "$run" "$work"
   else
     say "kept: VT_E2E_HOME=$home VT_E2E_RUN=$run"

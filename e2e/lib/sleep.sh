@@ -9,6 +9,8 @@ agent_java_options=
 sleep_cluster_up() {
   local nodes=(2)
   samples/hello/build.sh 1 >/dev/null
+  # As on a systemd host. A tmpfs that the agent mounts itself would end with its mount namespace.
+  mount --mkdir -t tmpfs -o mode=0700 tmpfs "$run/2/secrets"
   cluster_up
   operator image push guest/build/samples/hello-1 "$image" >/dev/null 2>&1
   operator projects create idle >/dev/null
