@@ -31,7 +31,7 @@ need_packages() {
       sitehost) wanted+=(mmdebstrap systemd-container apt-utils debian-archive-keyring zip unzip procps ansible-core openssh-client python3-dnspython) ;;
       compose) wanted+=(podman podman-compose netavark aardvark-dns iptables runc) ;;
       stock) wanted+=(mmdebstrap libnss3-tools) ;;
-      previews) wanted+=(unbound buildah python3-yaml) ;;
+      previews) wanted+=(unbound python3-yaml) ;;
       routes) wanted+=(mmdebstrap unbound npm python3-grpcio) ;;
       monitoring) wanted+=(prometheus python3) ;;
       rival) wanted+=(etcd-server wrk) ;;

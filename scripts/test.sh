@@ -160,7 +160,7 @@ stage_sleep() {
 }
 
 stage_previews() {
-  need_packages images browser previews
+  need_packages images previews
   command -v micromamba >/dev/null || die "this stage needs micromamba, which installs PostgreSQL 17"
   build_all
   e2e/previews.sh
