@@ -248,6 +248,12 @@ stage_sites_moves() {
   e2e/sites.sh up provision second_host shop_import failed_move move interrupted_moves lost_host returned_host
 }
 
+stage_grants() {
+  need_packages browser
+  build_all
+  e2e/grants.sh
+}
+
 stage_sites_short() {
   need_packages sitehost browser
   build_all
