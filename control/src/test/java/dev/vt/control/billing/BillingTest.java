@@ -98,7 +98,7 @@ class BillingTest {
         assertThat(get("/v1/billing/estimate?cpu_millis=-500").path("amount").asText())
                 .isEqualTo("-4.00");
         assertThat(get(PRICES).findValuesAsText("from")).containsExactly("2099-01", month.toString());
-        assertThat(get("/v1/cluster/events?order=desc").toString()).contains("price_list.set");
+        assertThat(get("/v1/cluster/events?type=price_list.").toString()).contains("price_list.set");
     }
 
     @Test

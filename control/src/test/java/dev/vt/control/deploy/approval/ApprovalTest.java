@@ -114,7 +114,7 @@ class ApprovalTest {
 
         String rollbacks = shop.org() + "/deploys/" + deployId + "/rollbacks";
         assertThat(shop.client()
-                        .post(rollbacks, Json.object().put("release_id", shop.released("never ran", manifest())))
+                        .post(rollbacks, Json.object().put("release_id", shop.released("never-ran", manifest())))
                         .code())
                 .isEqualTo("approval_required");
         assertThat(shop.client().post(rollbacks, Json.object()).status()).isEqualTo(202);

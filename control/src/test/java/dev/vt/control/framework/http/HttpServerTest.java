@@ -60,7 +60,7 @@ class HttpServerTest {
                         "/v1/bootstrap/reset-password",
                         "/v1/auth/login",
                         "/v1/auth/invitations/accept",
-                        "/v1/auth/links/redeem",
+                        "/v1/auth/sso", "/v1/auth/sso/start", "/v1/auth/sso/login", "/v1/auth/links/redeem",
                         "/v1/cli-sessions/redeem",
                         "/v1/auth/device/start",
                         "/v1/auth/device/token",

@@ -1,5 +1,6 @@
 package dev.vt.control.framework.resource;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.testing.TestServer;
@@ -40,7 +41,7 @@ class ReconcilerRunnerTest {
             }
         };
         try (ReconcilerRunner runner =
-                new ReconcilerRunner(List.of(daily), server.control().store(), term::get, (_, _, _) -> {})) {
+                new ReconcilerRunner(List.of(daily), server.control().store(), () -> requireNonNull(term.get()), (_, _, _) -> {})) {
             runner.start();
             assertThat(idle.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(ran.getCount()).isOne();

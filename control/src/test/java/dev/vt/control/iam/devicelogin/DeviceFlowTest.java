@@ -279,7 +279,7 @@ class DeviceFlowTest {
 
         assertThat(decide(person, started, "approve").code()).isEqualTo("step_up_required");
         assertThat(text(server.anonymous().header("Cookie", cookie).get("/device?code=" + code)))
-                .contains("10 minutes ago", "Password");
+                .contains("in the last 10 minutes", "Password");
         assertThat(form("/device/decide", cookie, "code=" + code + "&decision=approve&csrf_token=" + csrf)
                         .status())
                 .isEqualTo(403);
