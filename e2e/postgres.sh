@@ -16,8 +16,9 @@ edges=()
 client_host=4
 nodes_begin postgres
 source e2e/postgres/common.sh
+source e2e/postgres/launch.sh
 
-all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console node_loss growth delete; }
+all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console node_loss growth delete launch; }
 
 visit() { operator exec --app web --process web -- python3 -c \
   'import urllib.request; print(urllib.request.urlopen("http://localhost:8080/visit", timeout=20).read().decode())' </dev/null; }

@@ -197,7 +197,7 @@ stage_postgres() {
 
 stage_postgres_upgrades() {
   prepare_postgres
-  e2e/postgres.sh up create store attach upgrade major_upgrade import full_disk drill
+  e2e/postgres.sh up create store attach upgrade major_upgrade import full_disk drill launch
 }
 
 stage_postgres_standby() {

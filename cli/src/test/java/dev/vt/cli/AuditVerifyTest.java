@@ -37,8 +37,7 @@ class AuditVerifyTest {
     }
 
     private Invocation verify(String export, String... flags) {
-        return Invocation.run(
-                "",
+        return Invocation.run("http://127.0.0.1:0",
                 home,
                 export,
                 Stream.concat(Stream.of("audit", "verify", "-", "--key", KEY.publicKey()), Stream.of(flags))

@@ -98,7 +98,8 @@ class UnitFlagsTest {
                 .filter(candidate -> !flag.isGlobal() || candidate.command().equals("apps list"))
                 .min((a, b) -> Boolean.compare(!mentions(a, flag), !mentions(b, flag)))
                 .orElse(null);
-        List<List<String>> requests = new ArrayList<>();
+        Files.writeString(home.resolve("secret.txt"), "secret-canary");
+List<List<String>> requests = new ArrayList<>();
         for (String value : Objects.requireNonNull(SPELLINGS.get(flag.option().paramLabel()))) {
             try (StubApi api = new StubApi()) {
                 String command = golden == null ? withoutGolden(flag) : golden.command();

@@ -50,7 +50,7 @@ final class IdTokens {
      */
     String admit(Principal principal, String token) {
         try {
-            SignedJWT jwt = SignedJWT.parse(token);
+            SignedJWT jwt = parse(token);
             String issuer = jwt.getJWTClaimsSet().getIssuer();
             List<TrustRule.Match> candidates = rules.of(principal).stream()
                     .map(TrustRule::match)
@@ -67,7 +67,12 @@ final class IdTokens {
         }
     }
 
-    private Map<String, String> verify(SignedJWT jwt, String issuer, String audience)
+    /** Nimbus throws unchecked exceptions for some input, such as a header that is JSON's null. */
+private static SignedJWT parse(String token) throws ParseException {
+try { return SignedJWT.parse(token); } catch (RuntimeException malformed) { throw new ParseException("malformed JWT", 0); }
+}
+
+private Map<String, String> verify(SignedJWT jwt, String issuer, String audience)
             throws BadJOSEException, JOSEException, ParseException {
         CiIssuers allowed = issuers.get();
         allowed.require(issuer);

@@ -1,5 +1,6 @@
 package dev.vt.control.postgres.replication;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.postgres.replication.FailoverPlanner.Member;
@@ -36,9 +37,13 @@ class FailoverPlannerTest {
     }
 
     @Test
-    void noScheduleLosesACommitOrHasTwoPrimaries() {
+    void noScheduleLosesACommitOrHasTwoPrimaries() { simulate(50); }
+
+@Test @Tag("matrix") void norDoesAnyOfAThousand() { simulate(SCHEDULES); }
+
+private static void simulate(int schedules) {
         Set<Stage> visited = EnumSet.of(Stage.SINGLE);
-        for (int seed = 0; seed < SCHEDULES; seed++) {
+        for (int seed = 0; seed < schedules; seed++) {
             SimulatedPair pair = new SimulatedPair(seed, SimulatedPair.Bug.NONE);
             assertThat(pair.run()).as("seed %d", seed).isEmpty();
             visited.addAll(pair.visited);
