@@ -37,7 +37,8 @@ class AuditVerifyTest {
     }
 
     private Invocation verify(String export, String... flags) {
-        return Invocation.run("http://127.0.0.1:0",
+        return Invocation.run(
+                "http://127.0.0.1:0",
                 home,
                 export,
                 Stream.concat(Stream.of("audit", "verify", "-", "--key", KEY.publicKey()), Stream.of(flags))

@@ -212,8 +212,13 @@ class LoginTest {
 
         assertThat(first.exit()).as(first.err()).isZero();
         assertThat(next.err()).contains("id-token: write");
-        assertThat(api.calls()).satisfiesExactly(call -> assertThat(call).startsWith("POST /v1/auth/token ").contains("token-exchange"), call -> assertThat(call).isEqualTo("GET /v1/auth/whoami"));
-assertThat(store()).doesNotExist();
+        assertThat(api.calls())
+                .satisfiesExactly(
+                        call -> assertThat(call)
+                                .startsWith("POST /v1/auth/token ")
+                                .contains("token-exchange"),
+                        call -> assertThat(call).isEqualTo("GET /v1/auth/whoami"));
+        assertThat(store()).doesNotExist();
     }
 
     @Test

@@ -99,7 +99,7 @@ class UnitFlagsTest {
                 .min((a, b) -> Boolean.compare(!mentions(a, flag), !mentions(b, flag)))
                 .orElse(null);
         Files.writeString(home.resolve("secret.txt"), "secret-canary");
-List<List<String>> requests = new ArrayList<>();
+        List<List<String>> requests = new ArrayList<>();
         for (String value : Objects.requireNonNull(SPELLINGS.get(flag.option().paramLabel()))) {
             try (StubApi api = new StubApi()) {
                 String command = golden == null ? withoutGolden(flag) : golden.command();

@@ -68,11 +68,15 @@ final class IdTokens {
     }
 
     /** Nimbus throws unchecked exceptions for some input, such as a header that is JSON's null. */
-private static SignedJWT parse(String token) throws ParseException {
-try { return SignedJWT.parse(token); } catch (RuntimeException malformed) { throw new ParseException("malformed JWT", 0); }
-}
+    private static SignedJWT parse(String token) throws ParseException {
+        try {
+            return SignedJWT.parse(token);
+        } catch (RuntimeException malformed) {
+            throw new ParseException("malformed JWT", 0);
+        }
+    }
 
-private Map<String, String> verify(SignedJWT jwt, String issuer, String audience)
+    private Map<String, String> verify(SignedJWT jwt, String issuer, String audience)
             throws BadJOSEException, JOSEException, ParseException {
         CiIssuers allowed = issuers.get();
         allowed.require(issuer);

@@ -40,8 +40,8 @@ class ReconcilerRunnerTest {
                 return ReconcileReport.NOTHING;
             }
         };
-        try (ReconcilerRunner runner =
-                new ReconcilerRunner(List.of(daily), server.control().store(), () -> requireNonNull(term.get()), (_, _, _) -> {})) {
+        try (ReconcilerRunner runner = new ReconcilerRunner(
+                List.of(daily), server.control().store(), () -> requireNonNull(term.get()), (_, _, _) -> {})) {
             runner.start();
             assertThat(idle.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(ran.getCount()).isOne();

@@ -1,6 +1,5 @@
 package dev.vt.control.postgres.replication;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.postgres.replication.FailoverPlanner.Member;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,11 +37,17 @@ class FailoverPlannerTest {
     }
 
     @Test
-    void noScheduleLosesACommitOrHasTwoPrimaries() { simulate(50); }
+    void noScheduleLosesACommitOrHasTwoPrimaries() {
+        simulate(50);
+    }
 
-@Test @Tag("matrix") void norDoesAnyOfAThousand() { simulate(SCHEDULES); }
+    @Test
+    @Tag("matrix")
+    void norDoesAnyOfAThousand() {
+        simulate(SCHEDULES);
+    }
 
-private static void simulate(int schedules) {
+    private static void simulate(int schedules) {
         Set<Stage> visited = EnumSet.of(Stage.SINGLE);
         for (int seed = 0; seed < schedules; seed++) {
             SimulatedPair pair = new SimulatedPair(seed, SimulatedPair.Bug.NONE);
