@@ -1,6 +1,5 @@
 package dev.vt.control.apps.scale;
 
-import dev.vt.control.apps.scale.AutoscalePlanner.Demand;
 import dev.vt.manifest.ProcessSpec;
 import dev.vt.manifest.ProcessSpec.Scaling;
 import java.time.Instant;
@@ -36,12 +35,11 @@ record AutoscaleStatus(
     }
 
     private static String summary(ProcessSpec process, ProcessLoad load) {
-        Demand demand =
-                AutoscalePlanner.demand(process.scaling(), process.resources().cpuMillis(), load, Instant.EPOCH);
+        Demand demand = Demand.of(process.scaling(), process.resources().cpuMillis(), load, Instant.EPOCH);
         if (demand.load().isEmpty()) {
             return "the load is unknown: " + load.missing();
         }
-        if (demand.instances() > process.scaling().max()) {
+        if (demand.milliInstances() > 1000L * process.scaling().max()) {
             return demand.load() + "; limited by scaling.max";
         }
         return demand.complete() ? demand.load() : demand.load() + "; not scaling down: " + load.missing();

@@ -5,7 +5,6 @@ import dev.vt.control.apps.desired.DesiredRelease;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.apps.scale.AutoscalePlanner.Demand;
 import dev.vt.control.apps.scale.AutoscalePlanner.Step;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ReconcileReport;
@@ -133,7 +132,7 @@ final class Autoscaler implements Reconciler {
         int current = count(envId, spec);
         process.add(
                 current,
-                AutoscalePlanner.demand(
+                Demand.of(
                         spec.scaling(),
                         spec.resources().cpuMillis(),
                         loads.of(envId, spec),

@@ -2,7 +2,6 @@ package dev.vt.control.apps.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.control.apps.scale.AutoscalePlanner.Demand;
 import dev.vt.control.apps.scale.AutoscalePlanner.Step;
 import dev.vt.manifest.ProcessSpec.Scaling;
 import java.time.Instant;
@@ -22,8 +21,7 @@ class AutoscalePlannerTest {
         List<String> changes = new ArrayList<>();
         int count = initial;
         for (int second = 0; second < 3600; second += 2) {
-            history.add(AutoscalePlanner.demand(
-                    SCALING, 500, loadAtSecond.apply(second / 5 * 5), Instant.ofEpochSecond(second)));
+            history.add(Demand.of(SCALING, 500, loadAtSecond.apply(second / 5 * 5), Instant.ofEpochSecond(second)));
             Optional<Step> step = AutoscalePlanner.plan(SCALING, count, history);
             if (step.isPresent()) {
                 count = step.get().desired();

@@ -52,6 +52,7 @@ class ConfigSchemaTest {
                         "registry",
                         "certificates",
                         "acme",
+                        "ci",
                         "limits",
                         "postgres",
                         "sites",
