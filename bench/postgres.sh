@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # ./dev bench postgres: pgbench on a managed database beside the same image as a plain app, and the memory that a base backup needs.
-# Production mode with containers. Needs root, micromamba and 15 GB of disk space.
+# Production mode with containers. Needs root and micromamba.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
@@ -68,11 +68,9 @@ step_pgbench() {
 
 step_backup() {
   local gigabytes role began
-  # One row per page, so that filling it writes little WAL.
-  sql main 'CREATE TABLE filler (note text) WITH (fillfactor = 10, autovacuum_enabled = false)'
   for gigabytes in 1 10; do
-    sql main "INSERT INTO filler SELECT repeat(md5(n::text), 13) FROM generate_series(1, (${gigabytes}e9 - pg_relation_size('filler')) / 8192) n"
-    await_wal
+    # A base backup streams every file of the data directory alike, so a sparse one stands in for tables.
+    operator postgres connect main --superuser -- -qc "COPY (SELECT) TO PROGRAM 'truncate -s ${gigabytes}GB filler'" </dev/null
     for role in server agent-2; do echo 5 >"/proc/$(cat "$home/$role.pid")/clear_refs"; done
     began=$SECONDS
     use_store "size-$gigabytes"

@@ -30,7 +30,7 @@ def request(edge: str, tls: ssl.SSLContext, hostname: str, delay: float) -> None
     if response.status != 200 or b"hello" not in body:
         sys.exit(f"{hostname} answered {response.status}: {body!r}")
     # The header has whole seconds.
-    if not sent - 1.5 <= email.utils.parsedate_to_datetime(response.headers["Date"]).timestamp() <= time.time() + 0.5:
+    if not sent - 1.5 <= email.utils.parsedate_to_datetime(str(response.headers["Date"])).timestamp() <= time.time() + 0.5:
         sys.exit(f"the clock of {hostname} is wrong: {response.headers['Date']}")
 
 
