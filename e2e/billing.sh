@@ -8,6 +8,7 @@ source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
+source e2e/lib/browser.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-billing}
 hosts_count=2
 nodes=(2)
@@ -19,7 +20,7 @@ export VT_ORG=dev
 image=$registry/dev/hello:1
 web=(--project shop --app web --env prod)
 
-all_steps() { printf '%s\n' up prices plan budget statement audit restart; }
+all_steps() { printf '%s\n' up prices plan budget statement audit restart console; }
 
 # write_manifest MEMORY VOLUME
 write_manifest() {
@@ -130,6 +131,15 @@ step_restart() {
   expect_equal "$(first_point)" "$before" "the oldest point of the usage chart"
   show 0 top "${web[@]}"
   show 0 cluster verify
+}
+
+step_console() {
+  local link
+  [ -d "$home/browser" ] || trust_server_in_browser
+  link=$(operator dashboard --no-open 2>/dev/null)
+  VT_E2E_SIGN_IN=$link run_journey billing.ts e2e/billing.sh
+  expect_text "$home/console.csv" 'web/prod,ipv4'
+  show 0 audit verify "$home/console.ndjson" --key "$(cat "$home/key")" --previous "$home/first.ndjson"
 }
 
 run_steps billing "$@"

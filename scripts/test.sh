@@ -111,6 +111,7 @@ stage_matrices() {
 stage_e2e() { e2e/run.sh; }
 
 stage_billing() {
+  need_packages browser
   build_all
   e2e/billing.sh
 }
