@@ -202,6 +202,7 @@ components:
         member: { enum: [voter, observer] }
         voter_eligible: { type: boolean, description: Whether the server may be promoted when there are too few voters. }
         zone: { type: string, description: The server's failure domain; empty if not set. }
+        region: { type: string, description: Absent if the server has no region. }
         state: { enum: [online, unreachable] }
         conditions:
           type: array

@@ -107,6 +107,7 @@ components:
         addresses: { type: array, items: { type: string } }
         cert_fingerprint: { type: string }
         cert_not_after: { type: [string, "null"], format: date-time, description: "When the certificate expires; null until its first renewal." }
+        region: { type: string, description: Absent if the edge has no region. }
         rejected_reason: { type: [string, "null"], description: "Why the edge rejected its latest routing table; cleared when it accepts one." }
         connected: { type: boolean, description: "Whether it is connected to this server or, in Raft mode, was connected to another one at most 15 seconds ago." }
         observed_at: { type: string, format: date-time, description: "When this server last received a message from it." }

@@ -156,6 +156,7 @@ components:
         reason_code: { type: [string, "null"] }
         detail: { type: [string, "null"] }
         labels: { type: object, additionalProperties: { type: string } }
+        region: { type: string, description: Absent if the node has no region. }
         drain_forced: { type: boolean, description: "Whether the current drain also stops instances with volumes and VMs that cannot move." }
         fenced: { type: boolean, description: "Whether the node is confirmed to run nothing and has not reported since." }
         overlay_ipv6: { type: string }

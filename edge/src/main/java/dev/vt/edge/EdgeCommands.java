@@ -51,8 +51,14 @@ public final class EdgeCommands {
      * @param addresses the addresses at which clients reach this edge
      */
     public static int enroll(
-            Path dataDir, ServerAddress server, String ca, Path tokenFile, String name, List<String> addresses) {
-        return execute("enroll", () -> enrollOnce(dataDir, server, ca, tokenFile, name, addresses));
+            Path dataDir,
+            ServerAddress server,
+            String ca,
+            Path tokenFile,
+            String name,
+            String region,
+            List<String> addresses) {
+        return execute("enroll", () -> enrollOnce(dataDir, server, ca, tokenFile, name, region, addresses));
     }
 
     /** Serves routes until the process is asked to stop, and then drains. */
@@ -87,7 +93,13 @@ public final class EdgeCommands {
     }
 
     private static int enrollOnce(
-            Path dataDir, ServerAddress server, String ca, Path tokenFile, String name, List<String> addresses)
+            Path dataDir,
+            ServerAddress server,
+            String ca,
+            Path tokenFile,
+            String name,
+            String region,
+            List<String> addresses)
             throws IOException {
         Optional<EdgeIdentity> already = EdgeIdentity.load(dataDir);
         boolean expired = already.isPresent()
@@ -106,6 +118,7 @@ public final class EdgeCommands {
                         .setKind("edge")
                         .setToken(Files.readString(tokenFile).strip())
                         .setName(name)
+                        .setRegion(region)
                         .setInventoryJson(ByteString.copyFromUtf8("{}"))
                         .setAgentVersion(Edge.VERSION)
                         .addAllAddresses(addresses));

@@ -63,7 +63,7 @@ abstract class EdgeProcesses {
         ServerAddress server = new ServerAddress("::1", control.port());
         if (!Files.exists(dataDir)) {
             String ca = directory.resolve("ca.pem").toString();
-            assertThat(EdgeCommands.enroll(dataDir, server, ca, directory.resolve("token"), name, List.of()))
+            assertThat(EdgeCommands.enroll(dataDir, server, ca, directory.resolve("token"), name, "", List.of()))
                     .isZero();
         }
         Files.deleteIfExists(dataDir.resolve(Edge.ADMIN_FILE));

@@ -493,6 +493,7 @@ class EdgeTest {
                 directory.resolve("ca.pem").toString(),
                 directory.resolve(tokenFile),
                 "e1",
+                "",
                 List.of());
     }
 

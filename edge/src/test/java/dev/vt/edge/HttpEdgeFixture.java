@@ -49,7 +49,7 @@ final class HttpEdgeFixture implements AutoCloseable {
         authority.write(caFile);
         Path token = Files.writeString(directory.resolve("token"), ControlPlaneFixture.TOKEN);
         ServerAddress server = new ServerAddress("::1", control.port());
-        assertThat(EdgeCommands.enroll(dataDir, server, caFile.toString(), token, "e1", List.of()))
+        assertThat(EdgeCommands.enroll(dataDir, server, caFile.toString(), token, "e1", "", List.of()))
                 .isZero();
         KeyStore trusted = KeyStore.getInstance("JKS");
         trusted.load(null, null);

@@ -38,6 +38,7 @@ public final class NodeEnrollment {
             Path authority,
             String token,
             String name,
+            String region,
             byte[] inventory,
             String agentVersion,
             List<String> addresses,
@@ -54,6 +55,7 @@ public final class NodeEnrollment {
                         .setKind("node")
                         .setToken(token)
                         .setName(name)
+                        .setRegion(region)
                         .setInventoryJson(ByteString.copyFrom(inventory))
                         .setAgentVersion(agentVersion)
                         .setWireguardPublicKey(overlayKey.publicKey().toString())

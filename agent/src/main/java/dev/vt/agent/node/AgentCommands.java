@@ -74,6 +74,7 @@ public final class AgentCommands {
             String ca,
             Path tokenFile,
             String name,
+            String region,
             List<String> addresses,
             Map<String, String> labels) {
         try {
@@ -89,6 +90,7 @@ public final class AgentCommands {
                     BootstrapCa.file(ca, server),
                     Files.readString(tokenFile).strip(),
                     name,
+                    region,
                     Json.bytes(HostInventory.read(dataDir, List.of(), List.of(), 0)),
                     AgentVersion.TEXT,
                     addresses,

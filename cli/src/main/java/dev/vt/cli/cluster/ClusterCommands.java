@@ -86,14 +86,17 @@ final class ClusterCommands {
 
     @Command(name = "servers", description = "List the control plane servers")
     static final class Servers extends VtCommand {
+        private record Located(String region) {}
+
         @Override
         protected int run(Session session) {
             List<Doc> items = session.api().list("/v1/servers", "listing servers");
             session.printList("server", items, () -> {
-                Table table = new Table("ID", "NAME", "MEMBER", "STATE", "VERSION", "ADDRESSES");
+                Table table = new Table("ID", "NAME", "REGION", "MEMBER", "STATE", "VERSION", "ADDRESSES");
                 items.forEach(item -> table.row(
                         item.str("id"),
                         item.str("name"),
+                        item.as(Located.class).region(),
                         item.str("member"),
                         String.join(" ", item.str("state"), conditions(item)).strip(),
                         item.str("version"),
@@ -102,7 +105,7 @@ final class ClusterCommands {
                                 item.list("addresses").stream()
                                         .map(address -> address.text().orElse(""))
                                         .toList())));
-                table.print(session.out(), session.width());
+                table.withoutEmpty("REGION").print(session.out(), session.width());
             });
             return 0;
         }

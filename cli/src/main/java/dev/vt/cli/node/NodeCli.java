@@ -19,6 +19,7 @@ public final class NodeCli implements ResourceProvider {
             "/v1/nodes",
             Column.of("ID", "id"),
             Column.of("NAME", "name"),
+            Column.optional("REGION", "region"),
             Column.of("STATE", "state"),
             Column.of("HEALTH", "health"),
             Column.of("ADDRESS", "overlay_ipv6"));
@@ -28,6 +29,7 @@ public final class NodeCli implements ResourceProvider {
             "/v1/edges",
             Column.of("ID", "id"),
             Column.of("NAME", "name"),
+            Column.optional("REGION", "region"),
             Column.of("STATE", "state"),
             Column.joined("ADDRESSES", "addresses"),
             Column.of("CONNECTED", "connected"));

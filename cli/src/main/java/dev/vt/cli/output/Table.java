@@ -32,6 +32,23 @@ public final class Table {
         return row(Arrays.asList(cells));
     }
 
+    /** Returns the table without the named column if all its cells are empty. */
+    public Table withoutEmpty(String heading) {
+        int column = rows.getFirst().indexOf(heading);
+        if (rows.stream().skip(1).anyMatch(row -> !row.get(column).equals("-"))) {
+            return this;
+        }
+        List<List<String>> rest = rows.stream()
+                .map(row -> IntStream.range(0, row.size())
+                        .filter(i -> i != column)
+                        .mapToObj(row::get)
+                        .toList())
+                .toList();
+        Table narrower = new Table(rest.getFirst());
+        narrower.rows.addAll(rest.subList(1, rest.size()));
+        return narrower;
+    }
+
     /** Prints to stdout with names in place of IDs, except in the first column, which identifies the row. */
     public void print(Session session) {
         Table named = new Table(rows.getFirst());

@@ -55,11 +55,13 @@ public class ListCommand extends VtCommand {
                 .sorted(type.order())
                 .toList();
         session.printList(type.schemaName(), items, () -> {
-            Table table = new Table(
-                    type.columns().stream().map(ResourceType.Column::heading).toList());
-            items.forEach(item -> table.row(type.columns().stream()
-                    .map(column -> column.cell().apply(item))
-                    .toList()));
+            List<ResourceType.Column> columns = type.columns().stream()
+                    .filter(column -> column.isShownFor(items))
+                    .toList();
+            Table table =
+                    new Table(columns.stream().map(ResourceType.Column::heading).toList());
+            items.forEach(item -> table.row(
+                    columns.stream().map(column -> column.cell().apply(item)).toList()));
             table.print(session);
         });
         return 0;

@@ -42,7 +42,21 @@ public record ResourceType(
      *
      * @param cell returns the text for a resource; empty text is printed as a dash
      */
-    public record Column(String heading, Function<Doc, String> cell) {
+    public record Column(String heading, Function<Doc, String> cell, boolean optional) {
+        public Column(String heading, Function<Doc, String> cell) {
+            this(heading, cell, false);
+        }
+
+        /** A column that is left out if no resource has the member. */
+        public static Column optional(String heading, String member) {
+            return new Column(heading, doc -> doc.str(member), true);
+        }
+
+        boolean isShownFor(List<Doc> items) {
+            return !optional
+                    || items.stream().anyMatch(item -> !cell.apply(item).isEmpty());
+        }
+
         public static Column of(String heading, String member) {
             return new Column(heading, doc -> doc.str(member));
         }

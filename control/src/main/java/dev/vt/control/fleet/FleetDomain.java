@@ -28,6 +28,7 @@ import dev.vt.control.fleet.node.NodeGauges;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.fleet.node.StartGauges;
+import dev.vt.control.fleet.region.RegionAssignment;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
@@ -106,6 +107,7 @@ public final class FleetDomain {
                 gossip,
                 new DoctorFeature(cluster, peers.isRaft(), nodes, heartbeats, conditions, gossip, backups, disks),
                 new Leases(),
+                new RegionAssignment(mutations, nodes, edges, cluster.servers),
                 new EdgeFeature(mutations, state, edges, presence, clock),
                 new AuthorityFeature(
                         mutations,

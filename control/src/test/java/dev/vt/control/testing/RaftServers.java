@@ -330,7 +330,7 @@ public abstract class RaftServers {
                 directory.resolve(name + ".token"),
                 Json.parse(made.body()).path("secret").asText());
         return new ServerConfig.Join(
-                tokenFile, "127.0.0.1:" + first.grpc.getPort(), first.dataDir.resolve("ca.pem"), name, masterKey);
+                tokenFile, "127.0.0.1:" + first.grpc.getPort(), first.dataDir.resolve("ca.pem"), name, masterKey, "");
     }
 
     /** Returns a server that has joined but not started. */

@@ -53,6 +53,7 @@ public final class AgentRole {
 
         @Override
         public void validate(Collection<String> problems) {
+            flags.validate(problems);
             if (labels.stream().anyMatch(label -> label.indexOf('=') <= 0)) {
                 problems.add("--label: expected KEY=VALUE");
             }
@@ -68,6 +69,7 @@ public final class AgentRole {
                     flags.ca,
                     flags.tokenFile,
                     flags.name,
+                    flags.region,
                     addresses,
                     byKey);
         }

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +42,20 @@ public final class EdgeRole {
         List<String> addresses = new ArrayList<>();
 
         @Override
+        public void validate(Collection<String> problems) {
+            flags.validate(problems);
+        }
+
+        @Override
         public int run() {
             return EdgeCommands.enroll(
-                    flags.dataDir, flags.servers.getFirst(), flags.ca, flags.tokenFile, flags.name, addresses);
+                    flags.dataDir,
+                    flags.servers.getFirst(),
+                    flags.ca,
+                    flags.tokenFile,
+                    flags.name,
+                    flags.region,
+                    addresses);
         }
     }
 

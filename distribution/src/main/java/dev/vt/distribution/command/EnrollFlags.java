@@ -1,8 +1,10 @@
 package dev.vt.distribution.command;
 
 import dev.vt.identity.ServerAddress;
+import dev.vt.kernel.RegionName;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine.Option;
 
@@ -39,4 +41,16 @@ final class EnrollFlags {
             required = true,
             description = "Name of this machine in the cluster.")
     String name = "";
+
+    @Option(
+            names = "--region",
+            paramLabel = "NAME",
+            description = "Region of this machine, such as fra. To change it later, use 'vt regions assign'.")
+    String region = "";
+
+    void validate(Collection<String> problems) {
+        if (!RegionName.isValidOrEmpty(region)) {
+            problems.add("--region " + RegionName.RULE);
+        }
+    }
 }

@@ -173,6 +173,13 @@ public final class ServerRole {
 
     @Command(name = "init", description = "Initialize a data directory and exit.")
     static final class Init extends Create {
+        @Option(
+                names = "--region",
+                paramLabel = "NAME",
+                description = "Region of this server, such as fra. To change it later, use 'vt regions assign'.")
+        @Nullable
+        String region;
+
         Init() {
             super(ServerConfig.Command.INIT);
         }
@@ -282,6 +289,13 @@ public final class ServerRole {
                 description = "Name of this server in the cluster.")
         @Nullable
         String name;
+
+        @Option(
+                names = "--region",
+                paramLabel = "NAME",
+                description = "Region of this server, such as fra. To change it later, use 'vt regions assign'.")
+        @Nullable
+        String region;
 
         // Flags of run that join accepts without effect, so that a script can pass the same flags to both.
 

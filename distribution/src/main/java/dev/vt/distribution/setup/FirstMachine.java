@@ -79,9 +79,10 @@ final class FirstMachine {
         Members members = new Members(
                 host,
                 new Members.Enrollment(
-                        new ServerAddress("localhost", grpc.port()), fingerprint, flags.name(), address));
+                        new ServerAddress("localhost", grpc.port()), fingerprint, flags.name(), address, flags.region));
         NodeFacts node = members.startAgent(() -> operator.enrollmentToken("node"), choice);
         members.startEdge(() -> operator.enrollmentToken("edge"));
+        assignRegion();
         Optional<String> delegation = flags.wildcard ? requestWildcard() : Optional.empty();
         Optional<String> warning = awaitCertificate();
         warning.ifPresent(warnings::add);
@@ -104,6 +105,14 @@ final class FirstMachine {
                         JoinCommand.of(operator.enrollmentToken("node"), "node", grpc.toString(), fingerprint),
                         dataDir.resolve("master.key").toString()),
                 warnings);
+    }
+
+    /** The first server registers itself without a region, and a repeated setup enrolls nothing. */
+    private void assignRegion() throws IOException, SetupException {
+        if (!flags.region.isEmpty()) {
+            String serverId = Files.readString(dataDir.resolve("server-id")).strip();
+            operator.call("regions", "assign", flags.region, flags.name(), serverId);
+        }
     }
 
     /** The HTTP port of an existing cluster is known only once its server runs. */

@@ -76,7 +76,8 @@ final class FurtherServer {
                     "--ca=" + CA_FILE,
                     "--token-file=" + TOKEN_FILE,
                     "--master-key=" + KEY_FILE,
-                    "--name=" + enrollment.name()));
+                    "--name=" + enrollment.name(),
+                    "--region=" + enrollment.region()));
             for (String address : List.of("listen", "grpc_listen", "raft_listen", "advertise")) {
                 arguments.add("--" + address.replace('_', '-') + "="
                         + settings.string(address).orElseThrow());

@@ -28,8 +28,9 @@ final class Members {
      *
      * @param fingerprint of the cluster's CA, with {@code sha256:}
      * @param address at which other machines and clients reach this one
+     * @param region empty for none
      */
-    record Enrollment(ServerAddress server, String fingerprint, String name, String address) {}
+    record Enrollment(ServerAddress server, String fingerprint, String name, String address, String region) {}
 
     private final Host host;
     private final Enrollment enrollment;
@@ -145,6 +146,7 @@ final class Members {
                     "--ca-file=" + enrollment.fingerprint(),
                     "--token-file=" + tokenFile,
                     "--name=" + enrollment.name(),
+                    "--region=" + enrollment.region(),
                     "--address=" + enrollment.address());
             Host.Result result = host.runVtAs(service.user(), arguments, "");
             if (!result.ok()) {

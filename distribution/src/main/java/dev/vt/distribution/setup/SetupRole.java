@@ -10,6 +10,7 @@ import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Hostname;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.MachineName;
+import dev.vt.kernel.RegionName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -140,6 +141,12 @@ public final class SetupRole implements RoleCommand {
     String name;
 
     @Option(
+            names = "--region",
+            paramLabel = "NAME",
+            description = "Region of this machine, such as fra, in a cluster that spans several locations.")
+    String region = "";
+
+    @Option(
             names = "--address",
             paramLabel = "ADDRESS",
             description =
@@ -177,6 +184,9 @@ public final class SetupRole implements RoleCommand {
         }
         if (name != null && !name.matches(NAME)) {
             problems.add("--name must be 1 to 32 lower-case letters, digits or dashes, starting with a letter");
+        }
+        if (!RegionName.isValidOrEmpty(region)) {
+            problems.add("--region " + RegionName.RULE);
         }
         if (containers && allowEmulation) {
             problems.add("choose either --containers or --allow-emulation");
@@ -311,13 +321,17 @@ public final class SetupRole implements RoleCommand {
         }
         String ca = Objects.requireNonNull(fingerprint).toLowerCase(Locale.ROOT);
         Members.Enrollment enrollment =
-                new Members.Enrollment(seed, ca, name(), address(host, Optional.of(seed.host())));
+                new Members.Enrollment(seed, ca, name(), address(host, Optional.of(seed.host())), region);
         Members members = new Members(host, enrollment);
         members.requireSameCluster();
         if (server) {
             return new FurtherServer(host, enrollment).run(this::token);
         }
-        List<String> warnings = checkPorts(host);
+        List<String> warnings = new ArrayList<>(checkPorts(host));
+        if (!region.isEmpty() && Members.isEnrolled(edge ? Service.EDGE : Service.AGENT)) {
+            warnings.add("this machine had already joined, so its region is unchanged; to set it: vt regions assign "
+                    + region + " " + name());
+        }
         DriverChoice choice = driverChoice(host);
         choice.check();
         NodeFacts node = members.startAgent(this::token, choice);

@@ -314,6 +314,9 @@ final class ClusterHandlers {
                 .put("voter_eligible", row.getBoolean("voter_eligible"))
                 .put("zone", row.getString("zone"))
                 .put("state", row.getString("state"));
+        if (!row.getString("region").isEmpty()) {
+            out.put("region", row.getString("region"));
+        }
         ArrayNode conditions = out.putArray("conditions");
         if (!row.getString("reason_code").isEmpty()) {
             conditions.add(condition(row));

@@ -39,19 +39,21 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
      *
      * @param newClustersPrefix the IPv6 prefix to use if this server creates the cluster; null for a random unique
      *     local prefix
+     * @param region the region to record if this server is not a member yet; empty for none
      */
     public record Self(
             String serverId,
             String name,
             List<String> addresses,
             String version,
-            @Nullable String newClustersPrefix) {
+            @Nullable String newClustersPrefix,
+            String region) {
         public Self {
             addresses = List.copyOf(addresses);
         }
 
         public Self(String serverId, String name, List<String> addresses, String version) {
-            this(serverId, name, addresses, version, null);
+            this(serverId, name, addresses, version, null, "");
         }
     }
 
@@ -164,6 +166,9 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
         // This applies to the first server, a server restored from a backup, and one that takes over a shared database.
         if (servers.find(self.serverId()).isEmpty()) {
             events.add(joined());
+            if (!self.region().isEmpty()) {
+                events.add(Servers.region(self.serverId(), self.region()));
+            }
         }
         ObjectNode term = Json.object().put("server_id", self.serverId()).put("epoch", current + 1);
         events.add(new NewEvent(Cluster.key(clusterId), "cluster.leader_changed", Owner.NONE, term));

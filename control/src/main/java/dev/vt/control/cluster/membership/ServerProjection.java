@@ -19,6 +19,7 @@ final class ServerProjection implements Projection {
             "member text NOT NULL",
             "voter_eligible boolean NOT NULL",
             "zone text NOT NULL",
+            "region text NOT NULL",
             "state text NOT NULL",
             "reason_code text NOT NULL",
             "detail text NOT NULL");
@@ -30,7 +31,7 @@ final class ServerProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 4;
+        return 5;
     }
 
     @Override
@@ -69,6 +70,8 @@ final class ServerProjection implements Projection {
                                 true,
                                 "zone",
                                 "",
+                                "region",
+                                "",
                                 "state",
                                 "online",
                                 "reason_code",
@@ -90,6 +93,8 @@ final class ServerProjection implements Projection {
                                 payload.path("detail").asText()));
             case "server.zone_set" ->
                 TABLE.update(tx, event, Map.of("zone", payload.path("zone").asText()));
+            case "server.region_set" ->
+                TABLE.update(tx, event, Map.of("region", payload.path("region").asText()));
             case "server.eligibility_changed" ->
                 TABLE.update(
                         tx,

@@ -31,6 +31,7 @@ public final class Servers {
      * @param eligible whether it may be promoted when there are too few voters
      * @param condition the code of its current problem; empty if there is none
      * @param zone its failure domain; empty if not set
+     * @param region empty if the server has none
      * @param addresses empty for a server that joined in direct mode, without addresses
      */
     public record Server(
@@ -42,6 +43,7 @@ public final class Servers {
             String state,
             String condition,
             String zone,
+            String region,
             Optional<ServerAddresses> addresses) {}
 
     private static final String NAME_TAKEN = "another server already has this name";
@@ -56,7 +58,7 @@ public final class Servers {
     public List<Server> live() {
         return state.read(handle -> handle.createQuery(
                         "SELECT id, resource_version, name, member, voter_eligible, state,"
-                                + " reason_code, zone, addresses"
+                                + " reason_code, zone, region, addresses"
                                 + " FROM servers WHERE deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> new Server(
                         row.getString("id"),
@@ -67,6 +69,7 @@ public final class Servers {
                         row.getString("state"),
                         row.getString("reason_code"),
                         row.getString("zone"),
+                        row.getString("region"),
                         addresses(row.getString("addresses"))))
                 .list());
     }
@@ -118,7 +121,7 @@ public final class Servers {
         return ServerAddresses.parse(all);
     }
 
-    static AggregateKey key(String id) {
+    public static AggregateKey key(String id) {
         return new AggregateKey("server", id);
     }
 
@@ -166,6 +169,12 @@ public final class Servers {
     static NewEvent zone(String id, String zone) {
         return new NewEvent(
                 key(id), "server.zone_set", Owner.NONE, Json.object().put("zone", zone));
+    }
+
+    /** @param region empty to remove the server from its region */
+    public static NewEvent region(String id, String region) {
+        return new NewEvent(
+                key(id), "server.region_set", Owner.NONE, Json.object().put("region", region));
     }
 
     /** Releases the names of all servers except the survivor. Use it together with {@link #recovered}. */

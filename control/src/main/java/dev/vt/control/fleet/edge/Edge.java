@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A row of the {@code edges} view.
  *
  * @param state {@code enrolled}, {@code active}, {@code draining}, {@code disabled} or {@code revoked}
+ * @param region empty if the edge has none
  * @param addresses the addresses that clients connect to
  * @param rejectedReason why the edge rejected its latest routing table; cleared when it accepts one
  */
@@ -22,6 +23,7 @@ public record Edge(
         AggregateRow row,
         String name,
         String state,
+        String region,
         JsonNode addresses,
         KnownCertificate certificate,
         @Nullable String rejectedReason) {
@@ -30,6 +32,7 @@ public record Edge(
                 AggregateRow.of(row),
                 row.getString("name"),
                 row.getString("state"),
+                row.getString("region"),
                 Json.parse(row.getString("addresses")),
                 KnownCertificate.of(row),
                 row.getString("rejected_reason"));
@@ -73,6 +76,9 @@ public record Edge(
     ObjectNode json() {
         ObjectNode out = row.json().put("name", name).put("state", state);
         out.set("addresses", addresses);
+        if (!region.isEmpty()) {
+            out.put("region", region);
+        }
         Instant notAfter = certificate.notAfter();
         out.put("cert_fingerprint", certificate.fingerprint());
         out.put("cert_not_after", notAfter == null ? null : notAfter.toString());

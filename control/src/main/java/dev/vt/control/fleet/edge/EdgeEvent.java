@@ -21,7 +21,7 @@ sealed interface EdgeEvent {
     EventCodec<EdgeEvent> CODEC = EventCodec.of(EdgeEvent.class, "edge");
 
     /**
-     * @param region allowed by the schema, but never set
+     * @param region never set; {@link RegionSet} follows instead
      * @param awaited whether the edge becomes active only on its first connection; absent in events of older versions
      */
     @EventType("edge.enrolled")
@@ -56,6 +56,10 @@ sealed interface EdgeEvent {
             addresses = List.copyOf(addresses);
         }
     }
+
+    /** @param region empty to remove the edge from its region */
+    @EventType("edge.region_set")
+    record RegionSet(@Text(max = 32) String region) implements EdgeEvent {}
 
     @EventType("edge.route_status_changed")
     record RouteStatusChanged(

@@ -20,6 +20,7 @@ final class EdgeProjection implements Projection {
                     "edges",
                     "name text COLLATE \"C\" NOT NULL",
                     "state text COLLATE \"C\" NOT NULL",
+                    "region text COLLATE \"C\" NOT NULL",
                     "addresses text COLLATE \"C\" NOT NULL",
                     "cert_fingerprint text COLLATE \"C\" NOT NULL",
                     RenewedCertificate.COLUMNS.get(0),
@@ -44,7 +45,7 @@ final class EdgeProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 4;
+        return 5;
     }
 
     @Override
@@ -78,12 +79,15 @@ final class EdgeProjection implements Projection {
                                 (awaited ? EdgeState.Admission.ENROLLED : EdgeState.Admission.ACTIVE).wire(),
                                 "addresses",
                                 CanonicalJson.text(Json.toTree(addresses)),
+                                "region",
+                                "",
                                 "cert_fingerprint",
                                 fingerprint));
             case EdgeEvent.StateChanged(var state, var reason, var detail) ->
                 TABLE.update(tx, event, Map.of("state", state.wire()));
             case EdgeEvent.AddressesSet(var addresses) ->
                 TABLE.update(tx, event, Map.of("addresses", CanonicalJson.text(Json.toTree(addresses))));
+            case EdgeEvent.RegionSet(String region) -> TABLE.update(tx, event, Map.of("region", region));
             case EdgeEvent.RouteStatusChanged(String routeId, String status, var reason) -> {
                 ViewWrites.of(tx)
                         .update("""

@@ -86,6 +86,11 @@ public final class Edges {
                 event -> encode(edgeId, event));
     }
 
+    /** Adds the edge's region to a draft that enrolls the edge or expects its version. */
+    public static void setRegion(Draft draft, String edgeId, String region) {
+        draft.append(encode(edgeId, new EdgeEvent.RegionSet(region)));
+    }
+
     /**
      * Records a renewed certificate for an authenticated edge.
      *

@@ -183,6 +183,13 @@ public final class Enroller {
                         request.agentVersion(),
                         token.labels().getOrDefault("zone", ""));
         }
+        if (!request.region().isEmpty()) {
+            switch (request.kind()) {
+                case NODE -> Nodes.setRegion(draft, id, request.region());
+                case EDGE -> Edges.setRegion(draft, id, request.region());
+                case SERVER -> draft.append(Servers.region(id, request.region()));
+            }
+        }
         responses.store(draft, token, new EnrollmentResponses.Response(id, certificate, overlay));
         return new Membership(id, clusterId, certificate, current.trusted(), overlay);
     }

@@ -8,6 +8,7 @@ import dev.vt.control.fleet.node.Inventories;
 import dev.vt.control.fleet.node.NodeLabels;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.kernel.ProblemException;
+import dev.vt.kernel.RegionName;
 import java.net.InetAddress;
 import java.util.Base64;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A machine's request to join the cluster, with its syntax validated.
  *
+ * @param region empty for none
  * @param certificateRequest PKCS#10, DER
  * @param inventory for a node, its {@link Inventory} as JSON
  * @param masterKey for a server, proof that it holds the master key
@@ -26,6 +28,7 @@ public record EnrollmentRequest(
         MemberKind kind,
         String token,
         String name,
+        String region,
         byte[] certificateRequest,
         @Nullable ObjectNode inventory,
         String agentVersion,
@@ -46,6 +49,7 @@ public record EnrollmentRequest(
             String kind,
             String token,
             String name,
+            String region,
             byte[] certificateRequest,
             byte[] inventoryJson,
             String agentVersion,
@@ -56,6 +60,7 @@ public record EnrollmentRequest(
         Checks checks = new Checks()
                 .that(MemberKind.of(kind).isPresent(), "kind", "must be node, edge or server")
                 .name("name", name)
+                .that(RegionName.isValidOrEmpty(region), "region", RegionName.RULE)
                 .that(
                         certificateRequest.length > 0 && certificateRequest.length <= MAX_REQUEST,
                         "csr_der",
@@ -82,6 +87,7 @@ public record EnrollmentRequest(
                 MemberKind.of(kind).orElseThrow(),
                 token,
                 name,
+                region,
                 certificateRequest,
                 inventory,
                 agentVersion,

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param drainForced whether the current drain also stops instances with volumes and VMs that cannot move
  * @param fenced whether the node is confirmed to run nothing and has not reported since
+ * @param region empty if the node has none
  * @param inventoryJson the inventory that the agent reported
  */
 public record Node(
@@ -33,6 +34,7 @@ public record Node(
         boolean drainForced,
         boolean fenced,
         Map<String, String> labels,
+        String region,
         String overlayIpv6,
         KnownCertificate certificate,
         OverlayKey overlayKey,
@@ -56,6 +58,7 @@ public record Node(
                 row.getBoolean("drain_forced"),
                 row.getBoolean("fenced"),
                 labels(Json.parse(row.getString("labels"))),
+                row.getString("region"),
                 row.getString("overlay_ipv6"),
                 KnownCertificate.of(row),
                 new OverlayKey(

@@ -26,7 +26,7 @@ public sealed interface NodeEvent {
     String DELETED = "node.deleted";
 
     /**
-     * @param region allowed by the schema, but never set
+     * @param region never set; {@link RegionSet} follows instead
      * @param overlayIpv6  the node's own address, whose last group is the node's ordinal
      * @param underlay the addresses at which peers can reach the node
      * @param inventory a {@link dev.vt.api.node.Inventory} as JSON
@@ -84,6 +84,10 @@ public sealed interface NodeEvent {
             labels = Map.copyOf(labels);
         }
     }
+
+    /** @param region empty to remove the node from its region */
+    @EventType("node.region_set")
+    record RegionSet(@Text(max = 32) String region) implements NodeEvent {}
 
     /** @param underlay replaces the addresses at which peers can reach the node */
     @EventType("node.addresses_set")

@@ -30,6 +30,7 @@ final class NodeProjection implements Projection {
                     "drain_forced boolean NOT NULL",
                     "fenced boolean NOT NULL",
                     "labels text COLLATE \"C\" NOT NULL",
+                    "region text COLLATE \"C\" NOT NULL",
                     "overlay_ipv6 text COLLATE \"C\" NOT NULL",
                     "wireguard_public_key text COLLATE \"C\"",
                     "previous_wireguard_key text COLLATE \"C\"",
@@ -56,7 +57,7 @@ final class NodeProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 4;
+        return 5;
     }
 
     @Override
@@ -101,6 +102,7 @@ final class NodeProjection implements Projection {
             case NodeEvent.CapacityUpdated updated -> putInventory(row, updated.inventory(), updated.allocatable());
             case NodeEvent.LabelsSet(var labels) -> row.put("labels", CanonicalJson.text(Json.toTree(labels)));
             case NodeEvent.AddressesSet(var underlay) -> row.put("underlay", CanonicalJson.text(Json.toTree(underlay)));
+            case NodeEvent.RegionSet(String region) -> row.put("region", region);
             case NodeEvent.Fenced fenced -> row.put("fenced", true);
             case NodeEvent.CertificateRenewed(RenewedCertificate certificate) -> certificate.write(row);
             case NodeEvent.Upgraded(String agentVersion) -> row.put("agent_version", agentVersion);
@@ -137,6 +139,7 @@ final class NodeProjection implements Projection {
         row.put("drain_forced", false);
         row.put("fenced", false);
         row.put("labels", CanonicalJson.text(Json.toTree(e.labels())));
+        row.put("region", "");
         row.put("overlay_ipv6", e.overlayIpv6());
         row.put("wireguard_public_key", e.wireguardPublicKey());
         row.put("overlay_key_generation", 1);

@@ -1,6 +1,7 @@
 package dev.vt.control.fleet.node;
 
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.ALWAYS;
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -27,6 +28,7 @@ record NodeResponse(
         boolean drainForced,
         boolean fenced,
         Map<String, String> labels,
+        @JsonInclude(NON_EMPTY) String region,
         String overlayIpv6,
         String addressBlock,
         String certFingerprint,
@@ -56,6 +58,7 @@ record NodeResponse(
                 node.drainForced(),
                 node.fenced(),
                 node.labels(),
+                node.region(),
                 node.overlayIpv6(),
                 node.addressBlock(),
                 node.certificate().fingerprint(),

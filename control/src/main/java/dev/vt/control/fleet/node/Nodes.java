@@ -119,6 +119,11 @@ public final class Nodes {
                 event -> encode(nodeId, event));
     }
 
+    /** Adds the node's region to a draft that enrolls the node or expects its version. */
+    public static void setRegion(Draft draft, String nodeId, String region) {
+        draft.append(encode(nodeId, new NodeEvent.RegionSet(region)));
+    }
+
     /** Changes {@code enrolled} to {@code active} when the agent first connects. */
     public SystemMutations.Outcome confirm(String nodeId) {
         return mutations.asSystem("node-monitor", draft -> decide(draft, nodeId, new NodeCommand.Confirm()));

@@ -4,6 +4,7 @@ import dev.vt.control.apps.registry.RegistrySettings;
 import dev.vt.control.cluster.membership.ServerAddresses;
 import dev.vt.images.RegistryHost;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.RegionName;
 import dev.vt.overlay.address.Ipv6Prefix;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param privateRegistries image registries that may have private addresses, {@code host[:port]}
  * @param advertise the name or address at which others reach this server; empty to use the listen addresses
  * @param overlayPrefix the IPv6 prefix of a new cluster; null for a random local one
+ * @param region the region of a new server; empty for none
  * @param fenceHook the program that powers off a node; null if there is none
  */
 public record ServerConfig(
@@ -51,6 +53,7 @@ public record ServerConfig(
         String advertise,
         @Nullable String overlayPrefix,
         @Nullable Path fenceHook,
+        String region,
         ApiDomain domain) {
     /**
      * The options of {@code vt server join}.
@@ -61,7 +64,7 @@ public record ServerConfig(
      * @param name this server's name in the cluster
      * @param masterKey a copy of the cluster's {@code master.key}
      */
-    public record Join(Path tokenFile, String server, Path authority, String name, Path masterKey) {}
+    public record Join(Path tokenFile, String server, Path authority, String name, Path masterKey, String region) {}
 
     public ServerConfig {
         plainRegistries = Set.copyOf(plainRegistries);
@@ -186,6 +189,10 @@ public record ServerConfig(
                 .filter(host -> !RegistryHost.isValid(host))
                 .forEach(host -> errors.add("--plain-registries: " + host + " is not HOST[:PORT]"));
         Path fenceHook = fenceHook(given.get("--fence-hook"), errors);
+        String region = given.getOrDefault("--region", "");
+        if (!RegionName.isValidOrEmpty(region)) {
+            errors.add("--region " + RegionName.RULE);
+        }
         ApiDomain domain = ApiDomain.of(given, errors);
         if (!errors.isEmpty() || dataDir == null || listen == null || grpc == null || raftListen == null) {
             throw new InvalidException(errors);
@@ -205,6 +212,7 @@ public record ServerConfig(
                 advertise,
                 overlay,
                 fenceHook,
+                region,
                 domain);
     }
 
@@ -272,7 +280,8 @@ public record ServerConfig(
                 given.getOrDefault("--server", ""),
                 Path.of(given.getOrDefault("--ca", "")),
                 given.getOrDefault("--name", ""),
-                Path.of(given.getOrDefault("--master-key", "")));
+                Path.of(given.getOrDefault("--master-key", "")),
+                given.getOrDefault("--region", ""));
     }
 
     private static @Nullable InetSocketAddress address(String flag, String text, List<String> errors) {

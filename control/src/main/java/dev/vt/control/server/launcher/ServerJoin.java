@@ -118,6 +118,7 @@ public final class ServerJoin {
                             .setKind("server")
                             .setToken(Files.readString(join.tokenFile()).strip())
                             .setName(join.name())
+                            .setRegion(join.region())
                             .setCsrDer(ByteString.copyFrom(request))
                             .setAgentVersion(version)
                             .addAllAddresses(addresses.wire())

@@ -269,10 +269,16 @@ public final class ServerMain {
                 && config.grpcListen().getPort() > 0;
         if (raft || shared) {
             return new LeaderTerm.Self(
-                    serverId, name, config.addresses().wire(), ServiceFeature.VERSION, config.overlayPrefix());
+                    serverId,
+                    name,
+                    config.addresses().wire(),
+                    ServiceFeature.VERSION,
+                    config.overlayPrefix(),
+                    config.region());
         }
         String address = advertisedHost(config) + ":" + config.grpcListen().getPort();
-        return new LeaderTerm.Self(serverId, name, List.of(address), ServiceFeature.VERSION, config.overlayPrefix());
+        return new LeaderTerm.Self(
+                serverId, name, List.of(address), ServiceFeature.VERSION, config.overlayPrefix(), config.region());
     }
 
     private static String advertisedHost(ServerConfig config) {

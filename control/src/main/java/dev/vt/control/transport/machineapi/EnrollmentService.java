@@ -142,6 +142,7 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
                 request.getKind(),
                 request.getToken(),
                 request.getName(),
+                request.getRegion(),
                 request.getCsrDer().toByteArray(),
                 request.getInventoryJson().toByteArray(),
                 request.getAgentVersion(),

@@ -73,7 +73,7 @@ class BlobFetcherTest {
 
         List<Server> servers() {
             return sources.keySet().stream()
-                    .map(id -> new Server(id, 1, id, true, true, "online", "", "", Optional.empty()))
+                    .map(id -> new Server(id, 1, id, true, true, "online", "", "", "", Optional.empty()))
                     .toList();
         }
 

@@ -32,7 +32,7 @@ class FailedServersTest {
     }
 
     private void observer(String id) {
-        live.add(new Server(id, 1, id, voters.contains(id), true, "online", "", "", Optional.empty()));
+        live.add(new Server(id, 1, id, voters.contains(id), true, "online", "", "", "", Optional.empty()));
         if (!id.equals("a")) {
             silence.put(id, Duration.ZERO);
         }

@@ -50,6 +50,7 @@ class MembershipPlanTest {
                     "online",
                     "",
                     zones.getOrDefault(id, ""),
+                    "",
                     ServerAddresses.parse(
                             List.of("https://h-" + id + ":1", "grpc://h-" + id + ":2", "raft://" + address(id)))));
         }

@@ -22,8 +22,8 @@ class ClusterChecksTest {
 
     private static List<String> check(int voters, ClusterChecks.BackupFacts backups, ClusterChecks.NodeFacts... nodes) {
         List<Servers.Server> servers = IntStream.range(0, voters)
-                .mapToObj(
-                        n -> new Servers.Server("srv_" + n, 1, "s" + n, true, true, "online", "", "", Optional.empty()))
+                .mapToObj(n ->
+                        new Servers.Server("srv_" + n, 1, "s" + n, true, true, "online", "", "", "", Optional.empty()))
                 .toList();
         return check(servers, backups, nodes);
     }
@@ -104,6 +104,7 @@ class ClusterChecksTest {
                         true,
                         true,
                         n == 2 ? "unreachable" : "online",
+                        "",
                         "",
                         "",
                         Optional.empty()))

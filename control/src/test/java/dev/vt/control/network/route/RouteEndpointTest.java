@@ -24,7 +24,7 @@ class RouteEndpointTest {
     private static Edge edge(String id, String address) {
         AggregateRow row = new AggregateRow(id, null, null, null, null, 1, Instant.EPOCH, Instant.EPOCH, null, 1);
         return new Edge(
-                row, id, "active", Json.array().add(address), new KnownCertificate("fp", null, null, null), null);
+                row, id, "active", "", Json.array().add(address), new KnownCertificate("fp", null, null, null), null);
     }
 
     private static RouteOnEdge on(String edge, String status) {
@@ -88,6 +88,7 @@ class RouteEndpointTest {
                 EDGES.getFirst().row(),
                 "edge_1",
                 "active",
+                "",
                 Json.array().add("2001:db8::1"),
                 EDGES.getFirst().certificate(),
                 "route rt_9 has an invalid port");
