@@ -29,11 +29,10 @@ public final class Gossip implements AutoCloseable {
     public static final List<Integer> PORTS = List.of(7403, 7404, 0);
 
     private static final Logger log = LoggerFactory.getLogger(Gossip.class);
-    private static final int PING_INTERVAL_MS = 750;
-    private static final int PING_TIMEOUT_MS = 375;
+
     private static final int INDIRECT_PINGS = 3;
     private static final int SYNC_INTERVAL_MS = 30_000;
-    private static final int LARGE_POOL = 8;
+
     private static final int MAX_JOINS = 3;
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     /** Two rounds of gossip, in which the others learn that this member is leaving. */
@@ -52,7 +51,7 @@ public final class Gossip implements AutoCloseable {
 
     private record Running(
             Self self,
-            int suspicionFactor,
+            PingTiming timing,
             Envelope envelope,
             UdpTransport transport,
             Cluster cluster,
@@ -71,15 +70,12 @@ public final class Gossip implements AutoCloseable {
      * is reported by {@link #problem}.
      *
      * @param keys the first encrypts; all decrypt
-     * @param poolSize the number of enrolled servers and nodes
      */
-    public void reconcile(Self self, List<GossipKey> keys, List<Seed> seeds, int poolSize) {
-        // A suspicion lasts factor × ⌈log2(members + 1)⌉ ping intervals: 3 to 6 s for up to 255 members.
-        int suspicionFactor = poolSize < LARGE_POOL ? 2 : 1;
+    public void reconcile(Self self, List<GossipKey> keys, List<Seed> seeds, PingTiming timing) {
         Running current = running;
-        if (current == null || !current.self().equals(self) || current.suspicionFactor() != suspicionFactor) {
+        if (current == null || !current.self().equals(self) || !current.timing().equals(timing)) {
             close();
-            current = tryStart(self, keys, suspicionFactor);
+            current = tryStart(self, keys, timing);
             running = current;
         }
         if (current != null) {
@@ -88,9 +84,9 @@ public final class Gossip implements AutoCloseable {
         }
     }
 
-    private @Nullable Running tryStart(Self self, List<GossipKey> keys, int suspicionFactor) {
+    private @Nullable Running tryStart(Self self, List<GossipKey> keys, PingTiming timing) {
         try {
-            Running started = start(self, keys, suspicionFactor);
+            Running started = start(self, keys, timing);
             problem = null;
             log.info("gossip started address={}", started.transport().address());
             return started;
@@ -106,7 +102,7 @@ public final class Gossip implements AutoCloseable {
         }
     }
 
-    private Running start(Self self, List<GossipKey> keys, int suspicionFactor) throws IOException {
+    private Running start(Self self, List<GossipKey> keys, PingTiming timing) throws IOException {
         // ScaleCube looks up the host's name while it starts, and leaks a thread if that fails.
         Objects.requireNonNull(InetAddress.getLocalHost());
         Envelope envelope = new Envelope(self.clusterId(), keys);
@@ -118,11 +114,11 @@ public final class Gossip implements AutoCloseable {
                     .config(config -> config.memberId(MemberTable.newMemberId(self.id()))
                             .memberAlias(MemberTable.alias(self.version(), self.grpcAddress())))
                     .transportFactory(() -> _ -> transport)
-                    .failureDetector(config -> config.pingInterval(PING_INTERVAL_MS)
-                            .pingTimeout(PING_TIMEOUT_MS)
+                    .failureDetector(config -> config.pingInterval(timing.intervalMs())
+                            .pingTimeout(timing.timeoutMs())
                             .pingReqMembers(INDIRECT_PINGS))
                     .membership(config -> config.namespace("vt")
-                            .suspicionMult(suspicionFactor)
+                            .suspicionMult(timing.suspicionFactor())
                             .syncInterval(SYNC_INTERVAL_MS))
                     .handler(_ -> new ClusterMessageHandler() {
                         @Override
@@ -132,7 +128,7 @@ public final class Gossip implements AutoCloseable {
                     })
                     .start()
                     .block(START_TIMEOUT);
-            return new Running(self, suspicionFactor, envelope, transport, Objects.requireNonNull(cluster), table);
+            return new Running(self, timing, envelope, transport, Objects.requireNonNull(cluster), table);
         } finally {
             if (cluster == null) {
                 transport.close();

@@ -38,7 +38,7 @@ class GossipTest {
 
         /** A large pool has the shortest suspicion. */
         void reconcile() {
-            gossip.reconcile(self, keys, seeds, 100);
+            gossip.reconcile(self, keys, seeds, PingTiming.of(100, false));
         }
 
         boolean sees(String id, MemberState state) {
@@ -110,12 +110,12 @@ class GossipTest {
         DatagramSocket other = new DatagramSocket(0, HOST);
         try (other;
                 Gossip gossip = new Gossip(List.of(other.getLocalPort()))) {
-            gossip.reconcile(self, List.of(OLD), List.of(), 1);
+            gossip.reconcile(self, List.of(OLD), List.of(), PingTiming.of(1, false));
             assertThat(gossip.problem())
                     .hasValueSatisfying(problem -> assertThat(problem).contains("" + other.getLocalPort()));
 
             other.close();
-            gossip.reconcile(self, List.of(OLD), List.of(), 1);
+            gossip.reconcile(self, List.of(OLD), List.of(), PingTiming.of(1, false));
             assertThat(gossip.problem()).isEmpty();
             assertThat(gossip.address()).isPresent();
         }

@@ -13,6 +13,7 @@ import dev.vt.gossip.Gossip;
 import dev.vt.gossip.GossipKey;
 import dev.vt.gossip.HealthEndpoint;
 import dev.vt.gossip.MemberState;
+import dev.vt.gossip.PingTiming;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -177,7 +178,7 @@ public final class NodeMembership {
                 known.getGossipSeedsList().stream()
                         .map(seed -> new Gossip.Seed(seed.getId(), Addresses.parse(seed.getAddress())))
                         .toList(),
-                known.getGossipPoolSize());
+                PingTiming.of(known.getGossipPoolSize(), known.getSpansRegions()));
         gossip.problem()
                 .ifPresentOrElse(
                         problem -> conditions.set(GOSSIP_FAILED, problem), () -> conditions.clear(GOSSIP_FAILED));

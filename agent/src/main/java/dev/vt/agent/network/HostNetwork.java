@@ -15,6 +15,7 @@ import dev.vt.overlay.filter.PacketFilter;
 import dev.vt.overlay.filter.TapGuard;
 import dev.vt.overlay.filter.Traffic;
 import dev.vt.overlay.mesh.Mesh;
+import dev.vt.overlay.mesh.NearestRegions;
 import dev.vt.overlay.mesh.PeerView;
 import dev.vt.overlay.segment.Segments;
 import dev.vt.overlay.translate.Translator;
@@ -52,6 +53,7 @@ import org.slf4j.LoggerFactory;
 public final class HostNetwork implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HostNetwork.class);
     private static final long REPAIR_SECONDS = 30;
+    private static final long REGION_ORDER_SECONDS = 1;
     private static final long ALIAS_WAIT_SECONDS = 2;
 
     private final NodeConditions conditions;
@@ -144,6 +146,10 @@ public final class HostNetwork implements AutoCloseable {
                 "network-repair",
                 this::repair,
                 () -> conditions.set("agent_internal", "the network repair task failed")));
+        threads.add(supervisor.start(
+                "region-order",
+                this::followDistances,
+                () -> conditions.set("agent_internal", "the task that orders regions failed")));
         return threads;
     }
 
@@ -156,14 +162,47 @@ public final class HostNetwork implements AutoCloseable {
     public void apply(NodeNetwork network, long cursor) {
         lock.lock();
         try {
-            wanted = network;
+            NodeNetwork ordered = nearestFirst(network);
+            wanted = ordered;
             revision = cursor;
-            enforce(network, cursor);
+            enforce(ordered, cursor);
         } finally {
             lock.unlock();
         }
         keys.ifPresent(own -> own.prepare(network.key()));
         mesh.ifPresent(own -> own.desire(network));
+    }
+
+    private NodeNetwork nearestFirst(NodeNetwork network) {
+        List<NodeNetwork.Region> previous = wanted == null ? List.of() : wanted.regions();
+        return network.withRegions(NearestRegions.order(
+                network.regions(), previous, mesh.map(Mesh::views).orElse(List.of())));
+    }
+
+    /** Redirects process addresses when the order of the other regions changes, until closed. */
+    private void followDistances() throws InterruptedException {
+        lock.lockInterruptibly();
+        try {
+            while (!closed) {
+                closing.await(REGION_ORDER_SECONDS, TimeUnit.SECONDS);
+                NodeNetwork network = wanted;
+                if (closed || network == null || network.regions().isEmpty()) {
+                    continue;
+                }
+                NodeNetwork ordered = nearestFirst(network);
+                if (!ordered.regions().equals(network.regions())) {
+                    log.info(
+                            "order of regions changed regions={}",
+                            ordered.regions().stream()
+                                    .map(NodeNetwork.Region::name)
+                                    .toList());
+                    wanted = ordered;
+                    enforce(ordered, revision);
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Reapplies the configuration every 30 s until closed. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     deleted
  * @param draining if true, the edge should serve only until its clients have moved elsewhere
  * @param routes sorted by id
+ * @param region the edge's own region; absent if it has none
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -27,9 +28,21 @@ public record EdgeTable(
         @Nullable Settings settings,
         @Nullable Boolean withdrawn,
         @Nullable Boolean draining,
-        List<Route> routes) {
+        List<Route> routes,
+        @Nullable String region) {
     public EdgeTable {
         routes = List.copyOf(routes);
+    }
+
+    /** Creates a table for an edge without a region. */
+    public EdgeTable(
+            String clusterId,
+            long revision,
+            @Nullable Settings settings,
+            @Nullable Boolean withdrawn,
+            @Nullable Boolean draining,
+            List<Route> routes) {
+        this(clusterId, revision, settings, withdrawn, draining, routes, null);
     }
 
     /** Creates a table for a serving edge with default settings. */
@@ -39,7 +52,7 @@ public record EdgeTable(
 
     /** Returns a copy with another revision. */
     public EdgeTable at(long otherRevision) {
-        return new EdgeTable(clusterId, otherRevision, settings, withdrawn, draining, routes);
+        return new EdgeTable(clusterId, otherRevision, settings, withdrawn, draining, routes, region);
     }
 
     /**
@@ -196,6 +209,7 @@ public record EdgeTable(
      *
      * @param address the instance's IPv6 address
      * @param sleeps whether it sleeps when idle, so that a connection may have to wake it
+     * @param region the region of its node; absent if that has none
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Backend(
@@ -204,7 +218,15 @@ public record EdgeTable(
             int port,
 
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            boolean sleeps) {
+            boolean sleeps,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String region) {
+        /** An instance without a region. */
+        public Backend(String instanceId, String address, int port, boolean sleeps) {
+            this(instanceId, address, port, sleeps, null);
+        }
+
         /** An instance that never sleeps. */
         public Backend(String instanceId, String address, int port) {
             this(instanceId, address, port, false);

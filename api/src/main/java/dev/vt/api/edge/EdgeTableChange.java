@@ -27,7 +27,8 @@ public record EdgeTableChange(
         @Nullable Boolean withdrawn,
         @Nullable Boolean draining,
         List<String> gone,
-        List<EdgeTable.Route> routes) {
+        List<EdgeTable.Route> routes,
+        @Nullable String region) {
     public EdgeTableChange {
         gone = List.copyOf(gone);
         routes = List.copyOf(routes);
@@ -61,7 +62,8 @@ public record EdgeTableChange(
                 after.withdrawn(),
                 after.draining(),
                 gone,
-                changed);
+                changed,
+                after.region());
     }
 
     /** Returns the new table. It shares unchanged route objects with {@code before}. */
@@ -79,7 +81,7 @@ public record EdgeTableChange(
             from = at < old.size() && old.get(at).routeId().equals(edit.getKey()) ? at + 1 : at;
         }
         after.addAll(old.subList(from, old.size()));
-        return new EdgeTable(before.clusterId(), revision, settings, withdrawn, draining, after);
+        return new EdgeTable(before.clusterId(), revision, settings, withdrawn, draining, after, region);
     }
 
     private static int firstNotBefore(String id, List<EdgeTable.Route> sorted, int from) {

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param underlay host addresses, which instances must never reach
  * @param key this node's key as the cluster has recorded it; absent if the node is not in the mesh
  * @param segments the user-defined networks that a VM of this node has joined, sorted by id
+ * @param regions this node's region, then the others in order of preference; empty if this node has none. Servers sort the others
+ *     by name, and the agent by distance
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -35,8 +37,9 @@ public record NodeNetwork(
         List<Allowance> allowances,
         List<String> underlay,
         @Nullable OwnKey key,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Segment> segments) {
-    /** Documents of older servers have no segments. */
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Segment> segments,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Region> regions) {
+    /** Documents of older servers have no segments or regions. */
     @SuppressWarnings("NullAway")
     public NodeNetwork {
         peers = List.copyOf(peers);
@@ -45,6 +48,35 @@ public record NodeNetwork(
         allowances = List.copyOf(allowances);
         underlay = List.copyOf(underlay);
         segments = segments == null ? List.of() : List.copyOf(segments);
+        regions = regions == null ? List.of() : List.copyOf(regions);
+    }
+
+    /** Creates the network of a node without a region. */
+    public NodeNetwork(
+            String subnet,
+            String address,
+            String block,
+            Settings settings,
+            List<Peer> peers,
+            List<Environment> environments,
+            List<RoutedPort> routedPorts,
+            List<Allowance> allowances,
+            List<String> underlay,
+            @Nullable OwnKey key,
+            List<Segment> segments) {
+        this(
+                subnet,
+                address,
+                block,
+                settings,
+                peers,
+                environments,
+                routedPorts,
+                allowances,
+                underlay,
+                key,
+                segments,
+                List.of());
     }
 
     /** Creates a network without key information or segments. */
@@ -59,6 +91,35 @@ public record NodeNetwork(
             List<Allowance> allowances,
             List<String> underlay) {
         this(subnet, address, block, settings, peers, environments, routedPorts, allowances, underlay, null, List.of());
+    }
+
+    public NodeNetwork withRegions(List<Region> ordered) {
+        return new NodeNetwork(
+                subnet,
+                address,
+                block,
+                settings,
+                peers,
+                environments,
+                routedPorts,
+                allowances,
+                underlay,
+                key,
+                segments,
+                ordered);
+    }
+
+    /**
+     * The nodes of one region.
+     *
+     * @param blocks the /80 of each node's instances
+     */
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Region(String name, List<String> nodeIds, List<String> blocks) {
+        public Region {
+            nodeIds = List.copyOf(nodeIds);
+            blocks = List.copyOf(blocks);
+        }
     }
 
     /**

@@ -145,6 +145,10 @@ public final class ClusterDomain {
                         serverId,
                         context.clock(),
                         peers.comparison()::isDiverged,
+                        id -> peers.comparison()
+                                .disk(id)
+                                .filter(usage -> usage.level() == DiskUsage.Level.FULL)
+                                .isPresent(),
                         peers.comparison()::featureLevelOf,
                         conditions),
                 new ConfigFeature(context, clusters, config, serverId, servers::names, peers::isRaft),

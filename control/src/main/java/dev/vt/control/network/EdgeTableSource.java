@@ -5,6 +5,7 @@ import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.cluster.config.section.EdgeSection;
 import dev.vt.control.compute.instance.Backends;
 import dev.vt.control.compute.instance.SleepPools;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
 import dev.vt.control.network.route.HttpOptions;
@@ -34,13 +35,15 @@ record EdgeTableSource(StateReader state, SleepPools sleepPools) implements Sour
         Map<String, List<Backends.Backend>> backends = Backends.byRoute(handle);
         Set<String> sleepers = sleepPools.instanceIds(handle);
         Map<String, String> ipv4 = Ipv4Addresses.byEnv(handle);
+        RegionBlocks regions = new RegionBlocks(Nodes.all(handle));
         List<EdgeTable.Route> routes = new ArrayList<>();
         Routes.served(handle)
                 .forEach(route -> routes.add(route(
                         route,
                         ipv4.get(Objects.requireNonNull(route.row().envId())),
                         backends.getOrDefault(route.id(), List.of()),
-                        sleepers)));
+                        sleepers,
+                        regions)));
         // The order that edges use, independent of the database collation.
         routes.sort(Comparator.comparing(EdgeTable.Route::routeId));
         return routes;
@@ -77,7 +80,11 @@ record EdgeTableSource(StateReader state, SleepPools sleepPools) implements Sour
     }
 
     private static EdgeTable.Route route(
-            Route route, @Nullable String ipv4, List<Backends.Backend> backends, Set<String> sleepers) {
+            Route route,
+            @Nullable String ipv4,
+            List<Backends.Backend> backends,
+            Set<String> sleepers,
+            RegionBlocks regions) {
         HttpOptions options = route.definition().options();
         return new EdgeTable.Route(
                 route.id(),
@@ -102,7 +109,8 @@ record EdgeTableSource(StateReader state, SleepPools sleepPools) implements Sour
                                 backend.instanceId(),
                                 backend.address(),
                                 backend.port(),
-                                sleepers.contains(backend.instanceId())))
+                                sleepers.contains(backend.instanceId()),
+                                regions.of(backend.address())))
                         .toList());
     }
 }

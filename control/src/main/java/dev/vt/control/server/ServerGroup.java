@@ -35,6 +35,7 @@ import dev.vt.eventlog.store.EventStore;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -137,9 +138,13 @@ final class ServerGroup implements ClusterDomain.Peers {
     private RaftOptions configured(RaftOptions base, EngineContext context) {
         try (Handle views = context.connect()) {
             RaftSection keys = cluster.config.readAtStart(views).raft();
+            // A new server has no record yet.
+            String region = Servers.regionAtStart(views, cluster.serverId)
+                    .orElse(options.self().region());
+            Duration margin = region.isEmpty() ? Duration.ZERO : keys.regionMargin();
             RaftOptions.Timing timing = new RaftOptions.Timing(
-                    keys.electionTimeoutMin(),
-                    keys.electionTimeoutMax(),
+                    keys.electionTimeoutMin().plus(margin),
+                    keys.electionTimeoutMax().plus(margin),
                     keys.heartbeat(),
                     keys.snapshotEntries(),
                     keys.snapshotLog().bytes(),

@@ -11,12 +11,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a visitor of a sticky route on one instance: the one in their cookie, or else the one that their address ranks highest. Every edge
- * makes the same choice, and clients without cookies are sticky too. Pure.
+ * Keeps a visitor of a sticky route on one instance: the one in their cookie, or else the one that their address ranks highest in the nearest
+ * region. Every edge of a region makes the same choice, and clients without cookies are sticky too. Pure.
  */
 final class Affinity {
     private final String cookieName;
@@ -34,20 +35,29 @@ final class Affinity {
                 .orElse("");
     }
 
-    /** Returns null if all backends are ejected or unreachable. */
+    /** The cookie holds in any region that responds. Returns null if all backends are ejected or unreachable. */
     @Nullable
-    Backend choose(List<Backend> backends, long now) {
+    Backend choose(Route route, long now) {
+        return route.backends().stream()
+                .filter(backend -> backend.instanceId().equals(requested)
+                        && !backend.state().isOut(now)
+                        && !backend.region().isSilent())
+                .findFirst()
+                .or(() -> route.tiers().stream()
+                        .flatMap(tier -> highest(tier, now).stream())
+                        .findFirst())
+                .orElse(null);
+    }
+
+    private Optional<Backend> highest(List<Backend> backends, long now) {
         return backends.stream()
                 .filter(backend -> !backend.state().isOut(now))
-                .max(Comparator.comparingLong(this::rank))
-                .orElse(null);
+                .max(Comparator.comparingLong(this::rank));
     }
 
     /** Rendezvous hashing: a change of the instances moves as few visitors as possible. */
     private long rank(Backend backend) {
-        if (backend.instanceId().equals(requested)) {
-            return Long.MAX_VALUE;
-        }
+
         return new SplittableRandom(
                         (long) addressHash << 32 ^ backend.instanceId().hashCode())
                 .nextLong();

@@ -156,7 +156,7 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         stream = http2 == null ? null : http2.openStream(new StreamReader());
         exchange = owner;
         responseStarted = false;
-        backend.state().opened();
+        backend.opened();
         return http2 == null || stream != null;
     }
 
@@ -250,7 +250,8 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         ended();
     }
 
-    private void ended() {
+    /** Closes the connection, and lets its exchange retry or fail. */
+    void ended() {
         Exchange owner = exchange;
         close();
         if (owner != null) {

@@ -19,8 +19,6 @@ import org.slf4j.LoggerFactory;
 /** Finds a connection for one exchange: from the pool, or by trying the route's backends in turn. Runs on its loop. */
 final class BackendDialer {
     private static final Logger log = LoggerFactory.getLogger(BackendDialer.class);
-    /** A connect that takes longer than this triggers a probe of the backend. */
-    private static final long SLOW_CONNECT_MILLIS = 300;
 
     private final ProxyLoop loop;
     private final Exchange exchange;
@@ -88,7 +86,11 @@ final class BackendDialer {
         }
         connecting = connection;
         ChannelFuture result = connection.connect(Duration.ofNanos(timeout).plusMillis(1));
-        Future<?> slow = loop.executor().schedule(() -> suspect(backend), SLOW_CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> slow = loop.executor()
+                .schedule(
+                        () -> suspect(backend),
+                        (backend.region().isRemote() ? Backend.SLOW_REMOTE_CONNECT : Backend.SLOW_CONNECT).toNanos(),
+                        TimeUnit.NANOSECONDS);
         result.addListener(done -> {
             slow.cancel(false);
             if (connecting != null) {
@@ -141,7 +143,7 @@ final class BackendDialer {
             route = newest;
         }
         List<Backend> ordered = new ArrayList<>(route.candidates(now, failed.size() + 1));
-        ordered.addAll(route.backends());
+        route.tiers().forEach(ordered::addAll);
         Backend chosen = ordered.stream()
                 .filter(backend -> !failed.contains(backend))
                 .findFirst()

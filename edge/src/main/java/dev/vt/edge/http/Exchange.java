@@ -1,5 +1,6 @@
 package dev.vt.edge.http;
 
+import dev.vt.edge.table.Backend;
 import dev.vt.edge.table.HttpOptions;
 import dev.vt.edge.table.Route;
 import io.netty.buffer.ByteBuf;
@@ -121,9 +122,7 @@ final class Exchange {
         affinity = options.sticky() ? new Affinity(found, head.headers(), visitor) : null;
         dialer = new BackendDialer(loop, this, found);
         dialer.dial(
-                affinity == null ? null : affinity.choose(found.backends(), lastProgress),
-                request.staysRetryable(),
-                lastProgress);
+                affinity == null ? null : affinity.choose(found, lastProgress), request.staysRetryable(), lastProgress);
     }
 
     boolean isHead() {
@@ -392,6 +391,18 @@ final class Exchange {
         loop.requests().finished(record);
     }
 
+    /** A pooled connection to a region that was cut off reports no error, so the request would wait for its whole timeout. */
+    private boolean awaitsLostRegion() {
+        if (phase != Phase.WAITING
+                || backend == null
+                || !Objects.requireNonNull(request).isRetryable()) {
+            return false;
+        }
+        Backend awaited = backend.backend();
+        return awaited.region().isSilent()
+                || (awaited.region().isRemote() && awaited.state().isUnreachable());
+    }
+
     /** Called about once a second. Any change of the counters or write buffers since the last call is progress. */
     void sweep(long now) {
         long progress =
@@ -408,6 +419,8 @@ final class Exchange {
                 : loop.state().settings().times().tlsIdle().toNanos();
         if (route != null && route.state().hasEnded()) {
             fail(ProxyError.ROUTE_DELETED);
+        } else if (awaitsLostRegion()) {
+            Objects.requireNonNull(backend).ended();
         } else if (now - lastProgress > (awaitsClient ? Limits.CLIENT_STALL : backendTimeout)) {
             fail(awaitsClient ? ProxyError.CLIENT_TIMEOUT : ProxyError.BACKEND_TIMEOUT);
         }

@@ -93,10 +93,10 @@ final class RequestLog implements AutoCloseable {
                 loads,
                 meter.rates(table.routes(), now),
                 meter.inFlight(table.routes(), now),
-                render(totals));
+                render(totals, table.openedByRegion()));
     }
 
-    private String render(Map<String, Long> byRoute) {
+    private String render(Map<String, Long> byRoute, Map<String, Long> byRegion) {
         Exposition out = new Exposition(EdgeFamilies.ALL);
         for (int i = 0; i < STATUS_CLASSES; i++) {
             out.add(EdgeFamilies.HTTP_REQUESTS, byStatusClass.get(i).sum(), (i + 1) + "xx");
@@ -110,6 +110,7 @@ final class RequestLog implements AutoCloseable {
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(MAX_ROUTE_SERIES)
                 .forEach(each -> out.add(EdgeFamilies.HTTP_ROUTE_REQUESTS, each.getValue(), each.getKey()));
+        byRegion.forEach((region, count) -> out.add(EdgeFamilies.HTTP_REGION_REQUESTS, count, region));
         return out.text();
     }
 

@@ -45,6 +45,8 @@ public final class EdgeFamilies {
             "vt_edge_route_connect_failures_total",
             "Failed connections to backends of each of the 1000 busiest L4 routes",
             "route"));
+    static final Metric REGION_CONNECTIONS = add(counter(
+            "vt_edge_region_connections_total", "Connections of L4 routes by the region of their backend", "region"));
     public static final Metric PROXY_UP = add(
             gauge("vt_edge_http_proxy_up", "1 if the HTTP proxy is running; it runs only while there are HTTP routes"));
     public static final Metric PROXY_RESTARTS =
@@ -63,6 +65,9 @@ public final class EdgeFamilies {
             add(counter("vt_edge_http_handshake_failures_total", "Failed TLS handshakes with clients"));
     public static final Metric HTTP_ROUTE_REQUESTS = add(
             counter("vt_edge_http_route_requests_total", "Requests of each of the 1000 busiest HTTP routes", "route"));
+
+    public static final Metric HTTP_REGION_REQUESTS = add(
+            counter("vt_edge_http_region_requests_total", "HTTP requests by the region of their backend", "region"));
 
     public static final List<Metric> ALL = List.copyOf(DECLARED);
 

@@ -131,6 +131,9 @@ public final class EdgeMetrics implements ConnectionObserver {
         out.add(EdgeFamilies.APPLY_SECONDS, refused, "refused");
         renderTable(relay.table(), out);
         renderRoutes(relay.table(), out);
+        relay.table()
+                .openedByRegion()
+                .forEach((region, count) -> out.add(EdgeFamilies.REGION_CONNECTIONS, count, region));
         return out.text();
     }
 

@@ -12,6 +12,8 @@ final class ServerSilence {
     static final Duration TICK = Duration.ofMillis(250);
     /** Shorter than the 2 s between an instance's removal from the tables and its stop signal. */
     private static final Duration LIMIT = Duration.ofMillis(1250);
+    /** For an edge with a region, whose server may be far away: it outlasts two retransmissions at a round trip of 150 ms. */
+    private static final Duration WIDE_AREA_LIMIT = Duration.ofMillis(1750);
     /** Applies for a while after a failover, so that overloaded servers or a lossy network cause no reconnect storm. */
     private static final Duration RELAXED_LIMIT = Duration.ofSeconds(10);
 
@@ -33,9 +35,9 @@ final class ServerSilence {
     }
 
     /** Returns whether to leave a server that should be sending pings. If so, the next server gets more time. */
-    boolean giveUp() {
+    boolean giveUp(boolean wideArea) {
         boolean relaxed = leftAt.isPresent() && observedAt - leftAt.getAsLong() < RELAXED_FOR.toNanos();
-        if (!exceeds(relaxed ? RELAXED_LIMIT : LIMIT)) {
+        if (!exceeds(relaxed ? RELAXED_LIMIT : wideArea ? WIDE_AREA_LIMIT : LIMIT)) {
             return false;
         }
         leftAt = OptionalLong.of(observedAt);

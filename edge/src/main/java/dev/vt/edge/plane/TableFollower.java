@@ -259,7 +259,9 @@ public final class TableFollower implements AutoCloseable {
         if (servers.all().size() == 1) {
             return false;
         }
-        return connectedTo.isEmpty() ? connectTimedOut.getAsBoolean() : stream.isPinged() && silence.giveUp();
+        return connectedTo.isEmpty()
+                ? connectTimedOut.getAsBoolean()
+                : stream.isPinged() && silence.giveUp(!relay.table().region().isEmpty());
     }
 
     private void accept(ServerAddress server, ToEdge message, ServerReports reports) throws IOException {

@@ -11,10 +11,12 @@ import java.util.function.Supplier;
 public final class BackendProbes implements AutoCloseable {
     private static final Duration PROBE_PERIOD = Duration.ofSeconds(5);
     private static final Duration SUSPECT_PERIOD = Duration.ofSeconds(1);
+    private static final Duration REGION_PERIOD = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private final BackendProber prober;
     private final SuspectWatch watch;
+    private final RegionProber regions;
 
     /**
      * @param periodic whether all backends should be probed now
@@ -24,10 +26,12 @@ public final class BackendProbes implements AutoCloseable {
             Supplier<RoutingTable> tables, BooleanSupplier periodic, BlockingQueue<InetSocketAddress> suspects) {
         this.prober = new BackendProber(tables, periodic, PROBE_PERIOD, TIMEOUT);
         this.watch = new SuspectWatch(suspects, tables, SUSPECT_PERIOD, TIMEOUT);
+        this.regions = new RegionProber(tables, REGION_PERIOD, TIMEOUT);
     }
 
     @Override
     public void close() {
+        regions.close();
         watch.close();
         prober.close();
     }

@@ -22,6 +22,8 @@ import org.slf4j.LoggerFactory;
 final class Probes {
     private static final Logger log = LoggerFactory.getLogger(Probes.class);
     private static final int MAX_CONCURRENT = 256;
+    /** Added to the timeout for another region, where one lost packet is no sign of a failure. */
+    private static final Duration SYN_RETRANSMISSION = Duration.ofSeconds(1);
 
     private final Duration timeout;
     private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
@@ -35,8 +37,9 @@ final class Probes {
      * An address to probe.
      *
      * @param proxied whether the backend expects a PROXY header; a LOCAL header keeps the probe out of its client logs
+     * @param remote whether it is in another region
      */
-    record Target(InetSocketAddress address, boolean proxied) {}
+    record Target(InetSocketAddress address, boolean proxied, boolean remote) {}
 
     /** Receives the result of a probe, on the probe's thread. */
     @FunctionalInterface
@@ -56,8 +59,8 @@ final class Probes {
         return targets;
     }
 
-    private static Target target(Route route, Backend backend) {
-        return new Target(backend.address(), route.proxyV2());
+    static Target target(Route route, Backend backend) {
+        return new Target(backend.address(), route.proxyV2(), backend.region().isRemote());
     }
 
     /** Probes all targets, and returns when every probe has finished. */
@@ -98,7 +101,8 @@ final class Probes {
 
     private void connect(Target target) throws IOException {
         try (Socket socket = new Socket()) {
-            socket.connect(target.address(), (int) timeout.toMillis());
+            socket.connect(
+                    target.address(), (int) (target.remote() ? timeout.plus(SYN_RETRANSMISSION) : timeout).toMillis());
             if (target.proxied()) {
                 socket.getOutputStream().write(ProxyHeader.local());
             }

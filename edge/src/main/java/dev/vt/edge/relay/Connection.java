@@ -342,7 +342,7 @@ final class Connection {
         loop.observer().connected(connected);
         Backend chosen = dialling().current();
         chosen.state().connected();
-        chosen.state().opened();
+        chosen.opened();
         connectedTo = chosen;
         phase = Phase.RELAYING;
         lastActivity = now;

@@ -127,6 +127,7 @@ final class Dial {
             to.watch(loop, true);
             loop.awaitConnect(
                     connection,
+                    current(),
                     connection.attempt(),
                     !hasWaited && candidates.stream().noneMatch(Backend::sleeps));
             hasWaited = true;

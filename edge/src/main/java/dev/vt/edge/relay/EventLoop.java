@@ -1,6 +1,7 @@
 package dev.vt.edge.relay;
 
 import dev.vt.edge.handoff.ChallengeFiles;
+import dev.vt.edge.table.Backend;
 import dev.vt.edge.table.Endpoint;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.os.ErrnoException;
@@ -32,9 +33,6 @@ final class EventLoop implements Runnable {
     /** Connections are swept once a second, in this many slices, so that sweeping many of them adds no latency. */
     private static final int SLICES = 16;
 
-    /** Several round trips to the farthest node, but less than the second after which a lost SYN is retransmitted. */
-    private static final long SLOW_CONNECT = TimeUnit.MILLISECONDS.toNanos(300);
-
     /** The minimum ClientHello timeout on a port with HTTP routes: a browser must survive the loss of a packet. */
     private static final long HTTP_HELLO = TimeUnit.SECONDS.toNanos(10);
 
@@ -64,6 +62,8 @@ final class EventLoop implements Runnable {
 
     /** Early deadlines for single connects, which trigger a probe of the backend. */
     private final Deadlines slowConnects;
+
+    private final Deadlines slowRemoteConnects;
 
     private final Queue<InetSocketAddress> suspects;
     /** Created with the first HTTP route. */
@@ -100,7 +100,8 @@ final class EventLoop implements Runnable {
         this.connects = new Deadlines(() -> settings().times().connect().toNanos(), Connection::timedOut);
         this.allConnects =
                 new Deadlines(() -> settings().times().connectAll().toNanos(), Connection::connectDeadlineExpired);
-        this.slowConnects = new Deadlines(() -> SLOW_CONNECT, Connection::suspectBackend);
+        this.slowConnects = new Deadlines(Backend.SLOW_CONNECT::toNanos, Connection::suspectBackend);
+        this.slowRemoteConnects = new Deadlines(Backend.SLOW_REMOTE_CONNECT::toNanos, Connection::suspectBackend);
     }
 
     /** Queues a task to run on this loop. */
@@ -154,6 +155,7 @@ final class EventLoop implements Runnable {
         hellos.expire(now);
         httpHellos.expire(now);
         slowConnects.expire(now);
+        slowRemoteConnects.expire(now);
         connects.expire(now);
         allConnects.expire(now);
         if (now - nextSlice >= 0) {
@@ -168,7 +170,10 @@ final class EventLoop implements Runnable {
                 nextSlice - now,
                 allConnects.untilNext(
                         now,
-                        slowConnects.untilNext(now, connects.untilNext(now, hellos.untilNext(now, SLICE_PERIOD)))));
+                        slowRemoteConnects.untilNext(
+                                now,
+                                slowConnects.untilNext(
+                                        now, connects.untilNext(now, hellos.untilNext(now, SLICE_PERIOD))))));
         return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos + 999_999));
     }
 
@@ -348,12 +353,12 @@ final class EventLoop implements Runnable {
     }
 
     /** @param first whether to start the deadline for all of the connection's attempts */
-    void awaitConnect(Connection connection, int attempt, boolean first) {
+    void awaitConnect(Connection connection, Backend backend, int attempt, boolean first) {
         connects.add(connection, attempt, now);
         if (first) {
             allConnects.add(connection, Connection.ALL_CONNECTS, now);
         }
-        slowConnects.add(connection, attempt, now);
+        (backend.region().isRemote() ? slowRemoteConnects : slowConnects).add(connection, attempt, now);
     }
 
     /**

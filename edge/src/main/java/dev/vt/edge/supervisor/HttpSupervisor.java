@@ -250,7 +250,7 @@ public final class HttpSupervisor implements AutoCloseable {
     }
 
     private static boolean sameSettings(EdgeTable a, EdgeTable b) {
-        return Objects.equals(a.settings(), b.settings());
+        return Objects.equals(a.settings(), b.settings()) && Objects.equals(a.region(), b.region());
     }
 
     private static EdgeTable httpOnly(EdgeTable table) {
@@ -258,7 +258,13 @@ public final class HttpSupervisor implements AutoCloseable {
                 .filter(route -> route.kind().equals(TableCompiler.HTTP))
                 .toList();
         return new EdgeTable(
-                table.clusterId(), table.revision(), table.settings(), table.withdrawn(), table.draining(), routes);
+                table.clusterId(),
+                table.revision(),
+                table.settings(),
+                table.withdrawn(),
+                table.draining(),
+                routes,
+                table.region());
     }
 
     private void publish(HttpStatus next) {

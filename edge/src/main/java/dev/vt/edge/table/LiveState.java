@@ -2,7 +2,11 @@ package dev.vt.edge.table;
 
 import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries route and backend state over from one table to the next, by reference counting. Used by the thread that
@@ -11,6 +15,24 @@ import java.util.Map;
 final class LiveState {
     private final Map<String, RouteState> routes = new HashMap<>();
     private final Map<InetSocketAddress, BackendState> backends = new HashMap<>();
+
+    /** Regions are few, and their counters must outlast their backends, so they are never removed. */
+    private final Map<String, Region> regions = new TreeMap<>();
+
+    Region region(@Nullable String name) {
+        return regions.computeIfAbsent(Objects.requireNonNullElse(name, ""), Region::new);
+    }
+
+    /**
+     * Marks the regions other than the edge's own as remote.
+     *
+     * @param own null if the edge has no region
+     * @return all regions, by name
+     */
+    List<Region> locate(@Nullable String own) {
+        regions.values().forEach(region -> region.setRemote(own != null && !own.equals(region.name())));
+        return List.copyOf(regions.values());
+    }
 
     RouteState route(String id) {
         return routes.computeIfAbsent(id, key -> new RouteState());

@@ -17,6 +17,7 @@ import java.util.Set;
  * @param terminateOnDelete whether open connections are reset when the route is deleted
  * @param start the offset of the first backend, so that different edges start at different backends
  * @param backends sorted by instance id
+ * @param regions the same backends, by region
  */
 public record Route(
         String id,
@@ -35,6 +36,7 @@ public record Route(
         boolean terminateOnDelete,
         int start,
         List<Backend> backends,
+        List<RegionalBackends> regions,
         RouteState state) {
     /** The way a client's traffic is routed. */
     public enum Kind {
@@ -52,43 +54,63 @@ public record Route(
     public Route {
         tlvs = Set.copyOf(tlvs);
         backends = List.copyOf(backends);
+        regions = List.copyOf(regions);
     }
 
     /**
-     * Returns the backends to try for a new connection, best first. Ejected and unreachable backends are skipped unless
-     * there are no others.
+     * Returns the backends to try for a new connection, best first: those of the edge's region, then those of the nearest
+     * other ones. Ejected and unreachable backends are skipped unless there are no others.
      *
      * @param max the maximum number of backends
      */
     public List<Backend> candidates(long now, int max) {
-        int size = backends.size();
-        if (size == 0) {
-            return List.of();
-        }
-        int first = (int) ((start + state.takeTurn()) % size);
-        if (size == 1) {
+        if (backends.size() <= 1) {
             return backends;
         }
-        if (balance == Balance.LEAST_CONNECTIONS) {
-            List<Backend> ordered = usable(first, now, size);
-            ordered.sort(Comparator.comparingInt(backend -> backend.state().open()));
-            return ordered.subList(0, Math.min(max, ordered.size()));
+        long turn = start + state.takeTurn();
+        List<Backend> usable = new ArrayList<>(Math.min(max, backends.size()));
+        List<List<Backend>> tiers = tiers();
+        for (int i = 0; i < tiers.size() && usable.size() < max; i++) {
+            addUsable(tiers.get(i), turn, now, max, usable);
         }
-        return usable(first, now, max);
+        if (usable.isEmpty()) {
+            List<Backend> nearest = tiers.getFirst();
+            usable.add(nearest.get((int) (turn % nearest.size())));
+        }
+        return usable;
     }
 
-    private List<Backend> usable(int first, long now, int max) {
-        List<Backend> usable = new ArrayList<>(Math.min(max, backends.size()));
-        for (int i = 0; i < backends.size() && usable.size() < max; i++) {
-            Backend backend = backends.get((first + i) % backends.size());
+    /** Returns the backends in groups of equal preference, best first. */
+    public List<List<Backend>> tiers() {
+        if (!spansRegions()) {
+            return List.of(backends);
+        }
+        return RegionalBackends.nearestFirst(regions).stream()
+                .map(RegionalBackends::backends)
+                .toList();
+    }
+
+    /** Of two regions, at least one is remote, unless the edge has no region. */
+    private boolean spansRegions() {
+        return regions.size() > 1
+                && (regions.get(0).region().isRemote()
+                        || regions.get(1).region().isRemote());
+    }
+
+    private void addUsable(List<Backend> tier, long turn, long now, int max, List<Backend> usable) {
+        boolean leastConnections = balance == Balance.LEAST_CONNECTIONS;
+        int from = usable.size();
+        for (int i = 0; i < tier.size() && (leastConnections || usable.size() < max); i++) {
+            Backend backend = tier.get((int) ((turn + i) % tier.size()));
             if (!backend.state().isOut(now)) {
                 usable.add(backend);
             }
         }
-        if (usable.isEmpty()) {
-            usable.add(backends.get(first));
+        if (leastConnections) {
+            usable.subList(from, usable.size())
+                    .sort(Comparator.comparingInt(backend -> backend.state().open()));
+            usable.subList(Math.min(max, usable.size()), usable.size()).clear();
         }
-        return usable;
     }
 
     /** How many backends are ejected or unreachable. */
@@ -99,7 +121,7 @@ public record Route(
 
     /**
      * Records a failed connect. Too many within ten seconds eject the backend, but at most half of the route's backends
-     * are ejected.
+     * are ejected, unless another region can take over.
      */
     public void connectFailed(Backend backend, long now, Ejection policy) {
         state.connectFailed();
@@ -108,8 +130,16 @@ public record Route(
         }
         long ejected =
                 backends.stream().filter(each -> each.state().isEjected(now)).count();
-        if ((ejected + 1) * 2 <= backends.size()) {
+        if ((ejected + 1) * 2 <= backends.size() || hasUsableOutside(backend.region(), now)) {
             backend.state().eject(now, policy);
         }
+    }
+
+    private boolean hasUsableOutside(Region region, long now) {
+        return spansRegions()
+                && backends.stream()
+                        .anyMatch(other -> !other.region().equals(region)
+                                && !other.region().isSilent()
+                                && !other.state().isOut(now));
     }
 }

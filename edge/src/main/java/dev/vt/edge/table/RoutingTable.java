@@ -2,8 +2,10 @@ package dev.vt.edge.table;
 
 import dev.vt.api.edge.EdgeTable.Settings;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param terminatesOnDelete whether any route resets its connections when it is deleted
  * @param ports the routes of each endpoint; a route on a dedicated address is also served on the shared one
  * @param http the HTTP routes, which are in no port table and are served on every endpoint of their port
+ * @param region the edge's own region; empty if it has none
+ * @param regions those that have or have had backends
  */
 public record RoutingTable(
         String clusterId,
@@ -29,14 +33,17 @@ public record RoutingTable(
         boolean draining,
         boolean terminatesOnDelete,
         Map<Endpoint, PortTable> ports,
-        HttpRoutes http) {
-    public static final RoutingTable EMPTY =
-            new RoutingTable("", 0, null, AddressList.EMPTY, false, false, false, Map.of(), HttpRoutes.NONE);
+        HttpRoutes http,
+        String region,
+        List<Region> regions) {
+    public static final RoutingTable EMPTY = new RoutingTable(
+            "", 0, null, AddressList.EMPTY, false, false, false, Map.of(), HttpRoutes.NONE, "", List.of());
 
     private static final int STANDARD_PLAIN_PORT = 80;
 
     public RoutingTable {
         ports = Map.copyOf(ports);
+        regions = List.copyOf(regions);
     }
 
     public @Nullable PortTable at(Endpoint endpoint) {
@@ -85,7 +92,16 @@ public record RoutingTable(
                 draining,
                 terminatesOnDelete,
                 ports,
-                HttpRoutes.NONE);
+                HttpRoutes.NONE,
+                region,
+                regions);
+    }
+
+    /** Returns the number of connections or requests that this process has sent to each named region. */
+    public Map<String, Long> openedByRegion() {
+        Map<String, Long> opened = new TreeMap<>();
+        regions.stream().filter(each -> !each.name().isEmpty()).forEach(each -> opened.put(each.name(), each.opened()));
+        return opened;
     }
 
     public Stream<Route> routes() {

@@ -88,7 +88,9 @@ public final class TableCompiler {
                 Boolean.TRUE.equals(table.draining()),
                 ending > 0,
                 HttpEndpoints.add(endpoints, http, RoutingTable.plainPort(settings)),
-                http);
+                http,
+                Objects.requireNonNullElse(table.region(), ""),
+                live.locate(table.region()));
     }
 
     private static List<Route> httpRoutes(List<Known> routes) {
@@ -246,7 +248,12 @@ public final class TableCompiler {
         List<Backend> backends = new ArrayList<>();
         for (EdgeTable.Backend backend : route.backends()) {
             InetSocketAddress address = address(route, backend);
-            backends.add(new Backend(backend.instanceId(), address, live.backend(address), backend.sleeps()));
+            backends.add(new Backend(
+                    backend.instanceId(),
+                    address,
+                    live.backend(address),
+                    backend.sleeps(),
+                    live.region(backend.region())));
         }
         backends.sort(Comparator.comparing(Backend::instanceId));
         return new Route(
@@ -266,6 +273,7 @@ public final class TableCompiler {
                 Boolean.TRUE.equals(route.terminateOnDelete()),
                 (edgeId + "/" + route.routeId()).hashCode() & 0xffff,
                 backends,
+                RegionalBackends.of(backends),
                 live.route(route.routeId()));
     }
 

@@ -39,6 +39,7 @@ public final class TableReader {
         EdgeTable.Settings settings = null;
         Boolean withdrawn = null;
         Boolean draining = null;
+        String region = null;
         List<EdgeTable.Route> routes = List.of();
         try (JsonParser parser = Json.MAPPER.createParser(json)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
@@ -52,6 +53,7 @@ public final class TableReader {
                     case "settings" -> settings = SETTINGS.readValue(parser);
                     case "withdrawn" -> withdrawn = parser.getValueAsBoolean(false);
                     case "draining" -> draining = parser.getValueAsBoolean(false);
+                    case "region" -> region = parser.getValueAsString();
                     case "routes" -> routes = routes(parser);
                     default -> parser.skipChildren();
                 }
@@ -62,7 +64,7 @@ public final class TableReader {
         } catch (IOException e) {
             throw new InvalidTableException("not an edge table", e);
         }
-        return new EdgeTable(cluster, revision, settings, withdrawn, draining, routes);
+        return new EdgeTable(cluster, revision, settings, withdrawn, draining, routes, region);
     }
 
     /** Parses routes one by one with pauses: there may be thousands, and parsing competes with connections for CPU. */

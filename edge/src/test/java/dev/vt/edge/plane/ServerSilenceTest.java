@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 class ServerSilenceTest {
     private final ServerSilence silence = new ServerSilence();
     private long now;
+    private boolean wideArea;
 
     @Test
     void aServerIsLeftSoonButTheNextOnesGetMoreTimeForAWhile() {
@@ -21,17 +22,24 @@ class ServerSilenceTest {
     }
 
     @Test
+    void anEdgeWithARegionWaitsLonger() {
+        wideArea = true;
+
+        assertThat(timeToGiveUp()).isEqualTo(Duration.ofMillis(1750));
+    }
+
+    @Test
     void aPauseOfTheEdgeIsNotSilenceOfTheServer() {
         silence.observe(true, 0);
         silence.observe(false, Duration.ofSeconds(70).toNanos());
 
-        assertThat(silence.giveUp()).isFalse();
+        assertThat(silence.giveUp(false)).isFalse();
     }
 
     private Duration timeToGiveUp() {
         long began = now;
         silence.observe(true, now);
-        while (!silence.giveUp()) {
+        while (!silence.giveUp(wideArea)) {
             now += ServerSilence.TICK.toNanos();
             silence.observe(false, now);
         }

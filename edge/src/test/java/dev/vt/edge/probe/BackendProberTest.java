@@ -93,7 +93,9 @@ class BackendProberTest {
                 false,
                 false,
                 Map.of(Endpoint.shared(route.port()), new PortTable.Tcp(route.port(), route)),
-                HttpRoutes.NONE);
+                HttpRoutes.NONE,
+                "",
+                List.of());
         return new BackendProber(() -> table, wanted::get, PERIOD, TIMEOUT);
     }
 

@@ -19,6 +19,7 @@ public final class Tables {
     private EdgeTable.@Nullable Settings settings;
     private @Nullable Boolean withdrawn;
     private @Nullable Boolean draining;
+    private @Nullable String region;
 
     private Tables(long revision) {
         this.revision = revision;
@@ -147,6 +148,21 @@ public final class Tables {
         return add(Json.convert(last.set("options", Json.toTree(options)), EdgeTable.Route.class));
     }
 
+    /** Sets the region of the edge. */
+    public Tables in(String own) {
+        region = own;
+        return this;
+    }
+
+    /** Sets the regions of the last added route's backends, in their order. */
+    public Tables regions(String... names) {
+        ObjectNode last = (ObjectNode) Json.toTree(routes.removeLast());
+        for (int i = 0; i < names.length; i++) {
+            ((ObjectNode) last.path("backends").get(i)).put("region", names[i]);
+        }
+        return add(Json.convert(last, EdgeTable.Route.class));
+    }
+
     /** Sets the cluster settings. */
     public Tables settings(EdgeTable.Settings configured) {
         settings = configured;
@@ -166,6 +182,6 @@ public final class Tables {
     }
 
     public EdgeTable build() {
-        return new EdgeTable(CLUSTER, revision, settings, withdrawn, draining, routes);
+        return new EdgeTable(CLUSTER, revision, settings, withdrawn, draining, routes, region);
     }
 }

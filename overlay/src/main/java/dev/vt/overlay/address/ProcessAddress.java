@@ -75,7 +75,23 @@ public record ProcessAddress(String envId, String process, Ipv6Prefix ipv6, Stri
         return address.equals(ipv6) || address.equals(Translation.prefix(ipv4));
     }
 
-    /** Returns the addresses of the instances that receive new connections, sorted. */
+    /** Returns the ready instances of the first region that has any, or else all of them. */
+    public List<Ipv6Prefix> nearest(List<NodeNetwork.Region> regions) {
+        List<Ipv6Prefix> ready = ready();
+        for (NodeNetwork.Region region : regions) {
+            List<Ipv6Prefix> blocks =
+                    region.blocks().stream().map(Ipv6Prefix::parse).toList();
+            List<Ipv6Prefix> there = ready.stream()
+                    .filter(address -> blocks.stream().anyMatch(block -> block.contains(address)))
+                    .toList();
+            if (!there.isEmpty()) {
+                return there;
+            }
+        }
+        return ready;
+    }
+
+    /** Returns the addresses of the ready instances in all regions, sorted. */
     public List<Ipv6Prefix> ready() {
         return members.stream()
                 .filter(Member::ready)

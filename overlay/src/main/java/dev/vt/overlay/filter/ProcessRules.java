@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Generates the rules that direct each new connection for a {@link ProcessAddress} to one ready instance, in turn. The
- * filter then sees that instance's address. Each environment has its own chain, so the names that another tenant
+ * Generates the rules that direct each new connection for a {@link ProcessAddress} to one ready instance of the nearest
+ * region, in turn. The filter then sees that instance's address. Each environment has its own chain, so the names that another tenant
  * chooses cannot affect it.
  */
 final class ProcessRules {
@@ -64,7 +64,7 @@ final class ProcessRules {
     private List<String> rules(Environment env) {
         List<String> rules = new ArrayList<>();
         for (ProcessAddress process : ProcessAddress.usableBy(input.network(), env.envId())) {
-            List<Ipv6Prefix> ready = process.ready();
+            List<Ipv6Prefix> ready = process.nearest(input.network().regions());
             balance(
                     rules,
                     "ip6",

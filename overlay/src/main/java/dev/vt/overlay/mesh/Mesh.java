@@ -360,6 +360,10 @@ public final class Mesh implements AutoCloseable {
                 row.nodeId(),
                 health.state(limits, handshake, now).name().toLowerCase(Locale.ROOT),
                 health.hasReplied() ? TimeUnit.NANOSECONDS.toMicros(health.rtt().toNanos()) : null,
+                health.roundTrip()
+                        .smoothed()
+                        .map(TimeUnit.MICROSECONDS::convert)
+                        .orElse(null),
                 handshake.map(at -> Duration.between(at, now).toSeconds()).orElse(null),
                 row.peer()
                         .flatMap(peer -> peer.peer().endpoint())

@@ -45,6 +45,7 @@ public final class MeshRules {
                 }
                 peer.endpoints().forEach(Endpoints::parse);
             }
+            network.regions().forEach(region -> region.blocks().forEach(Ipv6Prefix::parse));
             return Optional.empty();
         } catch (IllegalArgumentException | DateTimeParseException e) {
             return Optional.of(String.valueOf(e.getMessage()));

@@ -1,5 +1,6 @@
 package dev.vt.overlay.mesh;
 
+import dev.vt.kernel.RoundTrip;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -8,13 +9,12 @@ import java.util.Optional;
  * The reachability of a peer over the overlay. Immutable.
  *
  * @param misses the number of consecutive unanswered echo requests
- * @param hasReplied whether the peer has ever replied
- * @param rtt the round-trip time of the last reply
+ * @param roundTrip of the latest replies
  */
-record PeerHealth(int misses, boolean hasReplied, Duration rtt) {
+record PeerHealth(int misses, RoundTrip roundTrip) {
     private static final Duration OLD_HANDSHAKE = Duration.ofMinutes(3);
 
-    static final PeerHealth NEW = new PeerHealth(0, false, Duration.ZERO);
+    static final PeerHealth NEW = new PeerHealth(0, RoundTrip.UNKNOWN);
 
     /** The numbers of consecutive misses after which a peer is degraded and down. */
     record Limits(int degraded, int down) {}
@@ -28,11 +28,20 @@ record PeerHealth(int misses, boolean hasReplied, Duration rtt) {
     }
 
     PeerHealth answered(Duration after) {
-        return new PeerHealth(0, true, after);
+        return new PeerHealth(0, roundTrip.with(after));
+    }
+
+    boolean hasReplied() {
+        return !roundTrip.samples().isEmpty();
+    }
+
+    /** Returns the round-trip time of the last reply, if {@link #hasReplied}. */
+    Duration rtt() {
+        return roundTrip.samples().getLast();
     }
 
     PeerHealth missed() {
-        return new PeerHealth(Math.addExact(misses, 1), hasReplied, rtt);
+        return new PeerHealth(Math.addExact(misses, 1), roundTrip);
     }
 
     State state(Limits limits, Optional<Instant> lastHandshake, Instant now) {
@@ -44,6 +53,6 @@ record PeerHealth(int misses, boolean hasReplied, Duration rtt) {
         if (misses >= limits.degraded()) {
             return State.DEGRADED;
         }
-        return hasReplied ? State.UP : State.UNKNOWN;
+        return hasReplied() ? State.UP : State.UNKNOWN;
     }
 }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state {@code unknown}, {@code up}, {@code degraded} or {@code down}
  * @param rttMicros the round-trip time of the last reply; absent before the first
+ * @param smoothedRttMicros the median of the latest replies; absent before the first
  * @param handshakeAgeS the seconds since the last handshake; absent before the first
  * @param endpoint the underlay endpoint in use
  */
@@ -19,6 +20,7 @@ public record PeerView(
         String nodeId,
         String state,
         @Nullable Long rttMicros,
+        @Nullable Long smoothedRttMicros,
         @Nullable Long handshakeAgeS,
         @Nullable String endpoint,
         long receivedBytes,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code <process>.<env>.<app>.<org>} resolves to the {@link ProcessAddress}, the same name below {@code instances} to
  * the ready instances, and {@code <instance>.i} to one instance. An instance cannot connect to itself through a
- * translated address, so it receives the ready instances for the name of its own process, or else itself.
+ * translated address, so it receives the nearest ready instances for the name of its own process, or else itself.
  *
  * <p>A name is visible only to clients that may reach it. Apps with the same name in two projects of an org share their
  * DNS names; a client then sees its own environment in preference to others that it may reach.
@@ -35,7 +35,7 @@ public final class Zone {
     public static final String NAME = "vt.internal";
 
     /** The zone before the first plan. */
-    public static final Zone EMPTY = new Zone(List.of(), List.of(), List.of(), Ipv4Addresses.NONE, 1, 1);
+    public static final Zone EMPTY = new Zone(List.of(), List.of(), List.of(), List.of(), Ipv4Addresses.NONE, 1, 1);
 
     private final Ipv4Addresses members;
     private final long ttlSeconds;
@@ -79,6 +79,7 @@ public final class Zone {
             List<Environment> environments,
             List<Allowance> allowances,
             List<ProcessAddress> processes,
+            List<NodeNetwork.Region> regions,
             Ipv4Addresses members,
             long ttlSeconds,
             long negativeTtlSeconds) {
@@ -102,7 +103,7 @@ public final class Zone {
             String name = process.process() + "."
                     + Objects.requireNonNull(envs.get(process.envId())).label();
             Set<Integer> ports = ports(process.members());
-            add(name, new Name(process.envId(), process.ready(), ports, process));
+            add(name, new Name(process.envId(), process.nearest(regions), ports, process));
             add("instances." + name, new Name(process.envId(), process.ready(), ports, null));
         }
         for (Allowance allowance : allowances) {
@@ -120,6 +121,7 @@ public final class Zone {
                 network.environments().stream()
                         .flatMap(env -> ProcessAddress.of(subnet, env).stream())
                         .toList(),
+                network.regions(),
                 Ipv4Addresses.of(network),
                 network.settings().dnsTtlS(),
                 network.settings().dnsNegativeTtlS());

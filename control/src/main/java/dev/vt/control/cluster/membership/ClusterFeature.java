@@ -31,6 +31,7 @@ public final class ClusterFeature implements Feature {
      * @param group the Raft group; null in direct mode
      * @param config the active Raft configuration
      * @param diverged whether a server's state has diverged, so that it must be reseeded
+     * @param diskFull whether another server's disk is full
      * @param featureLevelOf the feature level that another server supports; 0 if it has not reported recently
      * @param conditions the current problems of the other domains
      */
@@ -46,6 +47,7 @@ public final class ClusterFeature implements Feature {
             String self,
             Clock clock,
             Predicate<String> diverged,
+            Predicate<String> diskFull,
             ToIntFunction<String> featureLevelOf,
             Supplier<List<ClusterCondition>> conditions) {
         Servers servers = new Servers(state);
@@ -55,7 +57,7 @@ public final class ClusterFeature implements Feature {
         all.add(new FeatureLevelReconciler(state, clusters, system, FeatureLevels.SUPPORTED, featureLevelOf));
         if (group != null) {
             all.add(new MembershipController(
-                    group, servers, system, self, config, clock, new SecureRandom()::nextDouble, diverged));
+                    group, servers, system, self, config, clock, new SecureRandom()::nextDouble, diverged, diskFull));
         }
         this.reconcilers = List.copyOf(all);
     }

@@ -21,9 +21,18 @@ final class FailedServers {
         return facts.live().stream()
                 .filter(server -> !server.id().equals(facts.leader()))
                 .filter(server -> since(server, silence).compareTo(limit) >= 0)
+                .filter(server -> !isInSilentRegion(server, facts))
                 .filter(server -> !ServerDecider.losesQuorum(server, facts))
                 .max(Comparator.<Server, Duration>comparing(server -> since(server, silence))
                         .thenComparing(Server::id));
+    }
+
+    /** A region that is cut off may return after any time, and a removed server could not rejoin by itself. */
+    private static boolean isInSilentRegion(Server server, ServerDecider.Facts facts) {
+        return !server.region().isEmpty()
+                && facts.live().stream()
+                        .noneMatch(other -> other.region().equals(server.region())
+                                && facts.reachable().contains(other.id()));
     }
 
     private static Duration since(Server server, Map<String, Duration> silence) {

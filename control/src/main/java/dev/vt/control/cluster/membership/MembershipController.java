@@ -47,6 +47,7 @@ final class MembershipController implements Reconciler {
     private final Clock clock;
     private final DoubleSupplier random;
     private final Predicate<String> diverged;
+    private final Predicate<String> diskFull;
     /** The backoff of {@link #tried}. Both are used only by the reconciler's thread. */
     private Backoff backoff = Backoff.NONE;
 
@@ -63,7 +64,9 @@ final class MembershipController implements Reconciler {
             Supplier<RaftSection> config,
             Clock clock,
             DoubleSupplier random,
-            Predicate<String> diverged) {
+            Predicate<String> diverged,
+            Predicate<String> diskFull) {
+        this.diskFull = diskFull;
         this.diverged = diverged;
         this.config = config;
         this.clock = clock;
@@ -139,6 +142,7 @@ final class MembershipController implements Reconciler {
                 membership.lag(),
                 silence,
                 up,
+                known.stream().map(Server::id).filter(diverged.or(diskFull)).collect(Collectors.toSet()),
                 self,
                 config.get());
     }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Chooses the next change to the Raft group, from the leader's view of the group and the server records. Pure.
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param lag the number of entries that each member lacks
  * @param silence the time since each member last responded to the leader
  * @param up how long each member has been continuously reachable, counted from the leader's election
+ * @param unfit the servers that cannot lead, because their disk is full or their state has diverged
  * @param self the leader's id
  */
 record MembershipPlan(
@@ -25,6 +27,7 @@ record MembershipPlan(
         Map<String, Long> lag,
         Map<String, Duration> silence,
         Map<String, Duration> up,
+        Set<String> unfit,
         String self,
         RaftSection config) {
     /** One change to the group. */
@@ -37,13 +40,17 @@ record MembershipPlan(
 
         record Remove(String id) implements Step {}
 
-        /** Transfers leadership, which must happen before the leader is demoted or removed. */
+        /** Transfers leadership, to the preferred region or before the leader is demoted or removed. */
         record HandOver(String to) implements Step {}
     }
 
     /** Returns the most urgent change, or empty if none is needed or none is safe now. */
     Optional<Step> next() {
-        return removal().or(this::addition).or(this::demotion).or(this::promotion);
+        return removal()
+                .or(this::addition)
+                .or(this::demotion)
+                .or(this::promotion)
+                .or(this::preferredLeader);
     }
 
     private Optional<Step> removal() {
@@ -97,12 +104,34 @@ record MembershipPlan(
         return seen.members().stream()
                 .filter(member -> !member.voter() && isEligible(member.id()) && reaches(member.id()))
                 .map(Membership.Member::id)
-                .filter(id -> up.getOrDefault(id, Duration.ZERO).compareTo(config.promoteAfterUp()) >= 0)
-                .filter(id -> lag.getOrDefault(id, Long.MAX_VALUE) <= config.promoteMaxLag())
+                .filter(this::isSettled)
                 .min(Comparator.<String, Boolean>comparing(id -> !addsZone(id))
                         .thenComparing(lag::get)
                         .thenComparing(Comparator.naturalOrder()))
                 .map(Step.Promote::new);
+    }
+
+    /** Moves the leadership to the preferred region. */
+    private Optional<Step> preferredLeader() {
+        if (config.leaderRegion().isEmpty() || isInLeaderRegion(self)) {
+            return Optional.empty();
+        }
+        return successor(seen.voters().stream()
+                        .map(Membership.Member::id)
+                        .filter(id -> isInLeaderRegion(id) && isSettled(id) && !unfit.contains(id))
+                        .toList())
+                .map(Step.HandOver::new);
+    }
+
+    private boolean isInLeaderRegion(String id) {
+        Server server = servers.get(id);
+        return server != null && server.region().equals(config.leaderRegion());
+    }
+
+    /** Returns whether the server has been reachable for long enough, and has caught up. */
+    private boolean isSettled(String id) {
+        return up.getOrDefault(id, Duration.ZERO).compareTo(config.promoteAfterUp()) >= 0
+                && lag.getOrDefault(id, Long.MAX_VALUE) <= config.promoteMaxLag();
     }
 
     /** Returns whether the server has a zone that no voter is in. */

@@ -99,6 +99,19 @@ public final class Servers {
                 .list();
     }
 
+    /** Returns a server's region before the views are migrated: the table may be missing, or from a version without regions. */
+    public static Optional<String> regionAtStart(Handle views, String id) {
+        if (!views.createQuery("SELECT to_regclass('servers') IS NOT NULL")
+                .mapTo(Boolean.class)
+                .one()) {
+            return Optional.empty();
+        }
+        return views.createQuery("SELECT coalesce(to_jsonb(servers) ->> 'region', '') FROM servers WHERE id = :id")
+                .bind("id", id)
+                .mapTo(String.class)
+                .findOne();
+    }
+
     public Optional<Server> find(String id) {
         return live().stream().filter(server -> server.id().equals(id)).findFirst();
     }

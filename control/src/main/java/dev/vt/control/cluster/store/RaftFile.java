@@ -21,13 +21,18 @@ import java.util.TreeSet;
  * @param seed the gRPC address of the server through which it joined; empty on the first server of a cluster
  * @param refused the ids of servers from before a recovery, which must be refused even before the log is open
  * @param flags the flags that set this server's advertised addresses, stored because the other servers know it by them
+ * @param region the region with which it joined, for its first start, when it has no log yet; empty for none
  */
-public record RaftFile(Optional<URI> seed, Set<String> refused, SortedMap<String, String> flags) {
+public record RaftFile(Optional<URI> seed, Set<String> refused, SortedMap<String, String> flags, String region) {
     private static final String NAME = "raft.json";
 
     public RaftFile {
         refused = Set.copyOf(refused);
         flags = Collections.unmodifiableSortedMap(new TreeMap<>(flags));
+    }
+
+    public RaftFile(Optional<URI> seed, Set<String> refused, SortedMap<String, String> flags) {
+        this(seed, refused, flags, "");
     }
 
     public RaftFile(Optional<URI> seed) {
@@ -49,7 +54,10 @@ public record RaftFile(Optional<URI> seed, Set<String> refused, SortedMap<String
                     .properties()
                     .forEach(flag -> flags.put(flag.getKey(), flag.getValue().asText()));
             return Optional.of(new RaftFile(
-                    Optional.ofNullable(json.path("seed").textValue()).map(URI::create), refused, flags));
+                    Optional.ofNullable(json.path("seed").textValue()).map(URI::create),
+                    refused,
+                    flags,
+                    json.path("region").asText()));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }
@@ -64,6 +72,9 @@ public record RaftFile(Optional<URI> seed, Set<String> refused, SortedMap<String
         if (!flags.isEmpty()) {
             ObjectNode kept = json.putObject("flags");
             flags.forEach(kept::put);
+        }
+        if (!region.isEmpty()) {
+            json.put("region", region);
         }
         DataDir.publish(dataDir.resolve(NAME), json + "\n");
     }

@@ -40,7 +40,8 @@ final class MembershipNotices {
         }
         notice.setAdvertisedAddress(address.getHostAddress())
                 .setGossipKeyRevision(ring.revision())
-                .setGossipPoolSize(roster.size());
+                .setGossipPoolSize(roster.size())
+                .setSpansRegions(roster.spansRegions());
         ring.keys().forEach(key -> notice.addGossipKeys(ByteString.copyFrom(key.encoded())));
         gossip.member().address().ifPresent(own -> notice.addGossipSeeds(member(serverId, Addresses.text(own))));
         gossip.nodeSeeds(roster).stream()

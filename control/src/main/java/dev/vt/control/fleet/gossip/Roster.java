@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the advertised address of each node that is not revoked, by id
  * @param ring null until the leader has created it, and if this server cannot read it
  * @param keysReadable false if this server lacks the master key
+ * @param spansRegions whether the servers and nodes are not all in the same region
  */
 record Roster(
         String clusterId,
         List<Servers.Server> servers,
         Map<String, InetAddress> nodes,
         @Nullable KeyRing ring,
-        boolean keysReadable) {
+        boolean keysReadable,
+        boolean spansRegions) {
     int size() {
         return servers.size() + nodes.size();
     }

@@ -9,7 +9,10 @@ import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +47,12 @@ final class Rosters {
         return known.roster();
     }
 
+    /** Returns whether the cluster spanned regions when it was last read. */
+    boolean knownToSpanRegions() {
+        Cached known = cached;
+        return known != null && known.roster().spansRegions();
+    }
+
     /** Returns the addresses of the nodes as last read, without touching the database. */
     Map<String, InetAddress> knownNodes() {
         Cached known = cached;
@@ -52,18 +61,21 @@ final class Rosters {
 
     private Roster read() {
         Map<String, InetAddress> addresses = new TreeMap<>();
+        List<Servers.Server> live = servers.live();
+        Set<String> regions = new HashSet<>();
+        live.forEach(server -> regions.add(server.region()));
         for (Node node : nodes.all()) {
             if (node.state() != NodeState.Admission.REVOKED) {
+                regions.add(node.region());
                 node.underlayAddress().ifPresent(address -> addresses.put(node.id(), address));
             }
         }
         String clusterId = clusters.require().id();
         try {
-            return new Roster(
-                    clusterId, servers.live(), addresses, rings.current().orElse(null), true);
+            return new Roster(clusterId, live, addresses, rings.current().orElse(null), true, regions.size() > 1);
         } catch (MasterKeyUnavailableException | SealBrokenException e) {
             log.debug("cannot read the gossip keys", e);
-            return new Roster(clusterId, servers.live(), addresses, null, false);
+            return new Roster(clusterId, live, addresses, null, false, regions.size() > 1);
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.vt.gossip.Gossip;
 import dev.vt.gossip.GossipMember;
 import dev.vt.gossip.HealthProbe;
 import dev.vt.gossip.MemberState;
+import dev.vt.gossip.PingTiming;
 import dev.vt.gossip.ProbeResult;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -35,6 +36,9 @@ final class ServerGossip {
     private static final Logger log = LoggerFactory.getLogger(ServerGossip.class);
     private static final Duration RECONCILE = Duration.ofSeconds(2);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    /** Outlasts one lost SYN, which is repeated after a second. */
+    private static final Duration WIDE_AREA_PROBE_TIMEOUT = Duration.ofSeconds(2);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
 
     private final Gossip gossip = new Gossip(Gossip.PORTS);
@@ -131,7 +135,10 @@ final class ServerGossip {
         ProbeResult result = ProbeResult.UNKNOWN;
         try {
             int port = liveness.signals(nodeId).report().healthPort();
-            result = HealthProbe.probe(new InetSocketAddress(address, port), nodeId, PROBE_TIMEOUT);
+            result = HealthProbe.probe(
+                    new InetSocketAddress(address, port),
+                    nodeId,
+                    rosters.knownToSpanRegions() ? WIDE_AREA_PROBE_TIMEOUT : PROBE_TIMEOUT);
         } finally {
             liveness.probed(nodeId, result);
         }
@@ -159,7 +166,7 @@ final class ServerGossip {
         }
         Gossip.Self self = new Gossip.Self(
                 roster.clusterId(), serverId, ownAddress(host, roster), ServiceFeature.VERSION, grpcAddress);
-        gossip.reconcile(self, ring.keys(), seeds, roster.size());
+        gossip.reconcile(self, ring.keys(), seeds, PingTiming.of(roster.size(), roster.spansRegions()));
     }
 
     /** Prefers the advertised address. Without a usable one, takes the local address of the route to a node. */

@@ -45,6 +45,7 @@ record NetworkFacts(
      * @param key the WireGuard key
      * @param nat whether the node is behind NAT and must send keepalives
      * @param guests the addresses of VMs that migrated here from another node's block
+     * @param region empty if the node has none
      */
     record Host(
             String nodeId,
@@ -54,7 +55,8 @@ record NetworkFacts(
             OverlayKey key,
             List<String> underlay,
             boolean nat,
-            List<String> guests) {
+            List<String> guests,
+            String region) {
         Host {
             underlay = List.copyOf(underlay);
             guests = List.copyOf(guests);
@@ -68,7 +70,7 @@ record NetworkFacts(
                 OverlayKey key,
                 List<String> underlay,
                 boolean nat) {
-            this(nodeId, address, block, inMesh, key, underlay, nat, List.of());
+            this(nodeId, address, block, inMesh, key, underlay, nat, List.of(), "");
         }
     }
 

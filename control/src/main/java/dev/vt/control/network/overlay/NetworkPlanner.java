@@ -5,6 +5,7 @@ import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.api.node.NodeNetwork.OwnKey;
 import dev.vt.api.node.NodeNetwork.Peer;
+import dev.vt.api.node.NodeNetwork.Region;
 import dev.vt.api.node.NodeNetwork.RoutedPort;
 import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.fleet.node.OverlayKey;
@@ -49,7 +50,27 @@ final class NetworkPlanner {
                         facts.allowances(),
                         facts.underlay().stream().distinct().sorted().toList(),
                         ownKey(node),
-                        facts.segments()));
+                        facts.segments(),
+                        regions(node, facts.nodes())));
+    }
+
+    /** Lists the node's own region first. The agent orders the others by distance. */
+    private static List<Region> regions(Host self, List<Host> nodes) {
+        if (self.region().isEmpty()) {
+            return List.of();
+        }
+        return nodes.stream()
+                .filter(node -> !node.region().isEmpty())
+                .collect(Collectors.groupingBy(Host::region))
+                .entrySet()
+                .stream()
+                .map(each -> new Region(
+                        each.getKey(),
+                        each.getValue().stream().map(Host::nodeId).toList(),
+                        each.getValue().stream().map(Host::block).toList()))
+                .sorted(Comparator.comparing((Region region) -> !region.name().equals(self.region()))
+                        .thenComparing(Region::name))
+                .toList();
     }
 
     private static @Nullable OwnKey ownKey(Host node) {

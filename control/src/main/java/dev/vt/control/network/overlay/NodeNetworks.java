@@ -95,6 +95,7 @@ public final class NodeNetworks implements Sources.Networks {
             case "node.state_changed",
                     "node.enrolled",
                     "node.labels_set",
+                    "node.region_set",
                     "node.addresses_set",
                     "node.deleted",
                     "node.overlay_key_requested",
@@ -180,7 +181,8 @@ public final class NodeNetworks implements Sources.Networks {
                 node.overlayKey(),
                 node.underlay(),
                 "true".equals(node.labels().get(NAT_LABEL)),
-                guests);
+                guests,
+                node.region());
     }
 
     private static List<NetworkFacts.Env> environments(Handle handle, List<String> envIds) {

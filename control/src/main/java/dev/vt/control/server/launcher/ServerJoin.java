@@ -81,7 +81,8 @@ public final class ServerJoin {
             for (ByteString each : answer.getCaDerList()) {
                 authorities.add(certificate(each));
             }
-            new RaftFile(Optional.of(URI.create("grpc://" + join.server())), Set.of(), flags).save(dataDir.root());
+            new RaftFile(Optional.of(URI.create("grpc://" + join.server())), Set.of(), flags, join.region())
+                    .save(dataDir.root());
             dataDir.setServerId(answer.getId());
             new ServerIdentity(pair.getPrivate(), certificate, authorities).save(dataDir.root());
             JoiningKey.forget(dataDir.root());

@@ -81,8 +81,10 @@ public final class ServerMain {
             if (command == ServerConfig.Command.RUN) {
                 // In Raft mode, omitted address flags keep their stored values.
                 Map<String, String> all = new TreeMap<>(flags);
-                RaftFile.load(config.dataDir())
-                        .ifPresent(stored -> stored.flags().forEach(all::putIfAbsent));
+                RaftFile.load(config.dataDir()).ifPresent(stored -> {
+                    stored.flags().forEach(all::putIfAbsent);
+                    all.putIfAbsent("--region", stored.region());
+                });
                 config = ServerConfig.of(command, all);
             }
         } catch (ServerConfig.InvalidException e) {

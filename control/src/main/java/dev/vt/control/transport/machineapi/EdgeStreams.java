@@ -99,7 +99,9 @@ final class EdgeStreams {
                 || type.startsWith("certificate.")
                 || type.startsWith("instance.")
                 || type.startsWith("config.")
-                || type.startsWith("env.ipv4_")) {
+                || type.startsWith("env.ipv4_")
+                || type.equals("node.region_set")
+                || type.equals("edge.region_set")) {
             streams.values().forEach(stream -> stream.sender().snapshotDue());
         } else if (type.equals("edge.state_changed")) {
             EdgeStream stream = streams.get(event.aggregate().id());
@@ -357,7 +359,8 @@ final class EdgeStreams {
                             : content.settings().withoutHttp(),
                     serves ? null : true,
                     drains ? true : null,
-                    serves ? EdgeRoutes.understoodBy(hello, content.routes()) : List.of());
+                    serves ? EdgeRoutes.understoodBy(hello, content.routes()) : List.of(),
+                    edge.map(Edge::region).filter(region -> !region.isEmpty()).orElse(null));
         }
     }
 }

@@ -24,6 +24,8 @@ class FailedServersTest {
     private final Set<String> voters = new TreeSet<>();
     private final Map<String, Duration> silence = new HashMap<>();
 
+    private final Map<String, String> regions = new HashMap<>();
+
     private void voters(String... ids) {
         for (String id : ids) {
             voters.add(id);
@@ -32,7 +34,17 @@ class FailedServersTest {
     }
 
     private void observer(String id) {
-        live.add(new Server(id, 1, id, voters.contains(id), true, "online", "", "", "", Optional.empty()));
+        live.add(new Server(
+                id,
+                1,
+                id,
+                voters.contains(id),
+                true,
+                "online",
+                "",
+                "",
+                regions.getOrDefault(id, ""),
+                Optional.empty()));
         if (!id.equals("a")) {
             silence.put(id, Duration.ZERO);
         }
@@ -58,6 +70,18 @@ class FailedServersTest {
         }
         silence.put("c", LIMIT);
         assertThat(next()).contains("c");
+    }
+
+    @Test
+    void aServerIsRemovedOnlyIfAnotherOfItsRegionResponds() {
+        regions.putAll(Map.of("a", "fra", "b", "lon", "c", "iad", "d", "iad"));
+        voters("a", "b", "c");
+        observer("d");
+        silence.put("c", LIMIT);
+        assertThat(next()).contains("c");
+
+        silence.put("d", LIMIT);
+        assertThat(next()).isEmpty();
     }
 
     @Test

@@ -38,6 +38,9 @@ class MembershipPlanTest {
 
     private final Set<String> without = new HashSet<>();
     private final Map<String, String> zones = new HashMap<>();
+    private final Map<String, String> regions = new HashMap<>();
+    private final Set<String> unfit = new HashSet<>();
+    private String leaderRegion = "";
 
     private void known(String... ids) {
         for (String id : ids) {
@@ -50,7 +53,7 @@ class MembershipPlanTest {
                     "online",
                     "",
                     zones.getOrDefault(id, ""),
-                    "",
+                    regions.getOrDefault(id, ""),
                     ServerAddresses.parse(
                             List.of("https://h-" + id + ":1", "grpc://h-" + id + ":2", "raft://" + address(id)))));
         }
@@ -63,10 +66,10 @@ class MembershipPlanTest {
     private MembershipPlan plan(int desiredVoters) {
         Map<String, Server> byId = new TreeMap<>();
         known.forEach(server -> byId.put(server.id(), server));
-        return new MembershipPlan(new Membership(members), byId, lag, silence, up, "a", config(desiredVoters));
+        return new MembershipPlan(new Membership(members), byId, lag, silence, up, unfit, "a", config(desiredVoters));
     }
 
-    private static RaftSection config(int desiredVoters) {
+    private RaftSection config(int desiredVoters) {
         RaftSection all = ClusterConfig.DEFAULT.raft();
         return new RaftSection(
                 desiredVoters,
@@ -81,11 +84,34 @@ class MembershipPlanTest {
                 all.heartbeat(),
                 all.snapshotEntries(),
                 all.snapshotLog(),
-                all.keptEntries());
+                all.keptEntries(),
+                all.regionMargin(),
+                leaderRegion);
     }
 
     private Optional<Step> next(int desiredVoters) {
         return plan(desiredVoters).next();
+    }
+
+    @Test
+    void theLeadershipMovesToASettledVoterOfThePreferredRegion() {
+        regions.putAll(Map.of("a", "fra", "b", "iad", "c", "lon"));
+        List.of("a", "b", "c").forEach(id -> member(id, true));
+        known("a", "b", "c");
+        assertThat(plan(3).next()).isEmpty();
+
+        leaderRegion = "fra";
+        assertThat(plan(3).next()).isEmpty();
+
+        leaderRegion = "lon";
+        assertThat(plan(3).next()).contains(new Step.HandOver("c"));
+
+        unfit.add("c");
+        assertThat(plan(3).next()).isEmpty();
+
+        unfit.clear();
+        up.put("c", Duration.ofSeconds(5));
+        assertThat(plan(3).next()).isEmpty();
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.vt.gossip.Addresses;
 import dev.vt.gossip.Gossip;
 import dev.vt.gossip.GossipKey;
 import dev.vt.gossip.HealthEndpoint;
+import dev.vt.gossip.PingTiming;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +63,7 @@ class GossipFeatureTest {
                     membership.getGossipSeedsList().stream()
                             .map(seed -> new Gossip.Seed(seed.getId(), Addresses.parse(seed.getAddress())))
                             .toList(),
-                    membership.getGossipPoolSize());
+                    PingTiming.of(membership.getGossipPoolSize(), membership.getSpansRegions()));
         }
     }
 

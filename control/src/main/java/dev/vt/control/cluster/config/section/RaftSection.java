@@ -21,6 +21,8 @@ import java.time.Duration;
  * @param snapshotEntries the number of log entries that triggers a snapshot
  * @param snapshotLog the log size that triggers a snapshot
  * @param keptEntries the number of log entries retained after a snapshot
+ * @param regionMargin the time that a server with a region adds to both election timeouts, for retransmissions between regions
+ * @param leaderRegion the region that holds the leader whenever it has a healthy voter; empty for no preference
  */
 public record RaftSection(
         @Key(value = 3, min = 1, max = 7) int desiredVoters,
@@ -56,4 +58,9 @@ public record RaftSection(
         @Key(value = 64L << 20, min = 1L << 20, max = 16384L << 20, restart = true)
         ByteSize snapshotLog,
 
-        @Key(value = 10000, max = 10000000, restart = true) int keptEntries) {}
+        @Key(value = 10000, max = 10000000, restart = true) int keptEntries,
+
+        @Key(value = 1200, max = 60000, unit = Unit.MS, restart = true)
+        Duration regionMargin,
+
+        @Key(words = "", form = "([a-z][a-z0-9-]{0,31})?") String leaderRegion) {}
