@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -107,7 +108,7 @@ public final class SchedulerBench {
     }
 
     private static Snapshot snapshot(List<NodeView> nodes, List<GroupView> groups) {
-        return Snapshot.of(nodes, groups, List.of(), List.of(), false);
+        return Snapshot.of(nodes, groups, List.of(), List.of(), Set.of());
     }
 
     private static String nodeId(int number) {
@@ -136,7 +137,9 @@ public final class SchedulerBench {
                     0,
                     new FreeAddresses(
                             "fd00:1:2:0:100::/80", List.of(new FreeAddresses.Range(1 + i * 1_000L, 1L << 40))),
-                    PooledMemory.UNSHARED));
+                    PooledMemory.UNSHARED,
+                    "",
+                    false));
         }
         return nodes;
     }

@@ -48,6 +48,10 @@ public record PreviewManifest(String name, String hostname, int sleepAfterSecond
                 : Math.min(1, process.at("/scaling/min").asInt());
         process.remove(List.of("schedule", "schedule_timezone", "schedule_timeout_seconds", "sleep_after"));
         process.putObject("scaling").put("min", replicas).put("max", 1);
+        ProcessSpec.regions(process).ranked().stream()
+                .findFirst()
+                .ifPresent(region -> process.putObject("regions").put(region, 1));
+        process.remove("fallback");
         if (sleepAfterSeconds > 0 && !process.path("ports").isEmpty()) {
             process.put("sleep_after", sleepAfterSeconds);
         }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.RegionCounts;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -70,6 +71,7 @@ public record ProcessSpec(
         Rollout deploy,
         boolean pullAlways,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int sleepAfterSeconds,
+        @JsonIgnore RegionCounts regions,
         @JsonIgnore ProcessSettings settings) {
     private static final int DEFAULT_SCHEDULE_TIMEOUT_SECONDS = 3600;
 
@@ -274,7 +276,7 @@ public record ProcessSpec(
                 vars,
                 prestart,
                 Json.convert(process.path("resources"), Resources.class),
-                Json.convert(process.path("scaling"), Scaling.class),
+                scaling(process, regions(process)),
                 Json.convert(process.path("restart"), Restart.class),
                 EffectiveManifest.list(process.path("ports"), Port.class),
                 process.has("health") ? Json.convert(process.get("health"), Health.class) : null,
@@ -290,7 +292,25 @@ public record ProcessSpec(
                 Json.convert(rollout, Rollout.class),
                 document.path("image").path("pull_policy").asText().equals("always"),
                 process.path("sleep_after").asInt(),
+                regions(process),
                 new ProcessSettings(resolved));
+    }
+
+    static RegionCounts regions(JsonNode process) {
+        Map<String, Integer> counts = new TreeMap<>();
+        process.path("regions")
+                .properties()
+                .forEach(entry -> counts.put(entry.getKey(), entry.getValue().asInt()));
+        return new RegionCounts(counts, strings(process.path("fallback")));
+    }
+
+    /** The counts of the regions replace the minimum, unless the process starts without replicas. */
+    private static Scaling scaling(JsonNode process, RegionCounts regions) {
+        ObjectNode scaling = process.path("scaling").deepCopy();
+        if (regions.namesRegions() && scaling.path("min").asInt() > 0) {
+            scaling.put("min", regions.total());
+        }
+        return Json.convert(scaling, Scaling.class);
     }
 
     private static Map<String, String> selection(JsonNode entries) {

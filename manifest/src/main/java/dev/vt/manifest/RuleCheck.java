@@ -101,6 +101,7 @@ final class RuleCheck {
         files(process);
         scaling(process);
         autoscaling(process);
+        new RegionRules(process, findings).check();
         placement(process.sub("placement"));
         if (process.elements("mounts").isEmpty()) {
             rollout(process.sub("deploy"), root.sub("deploy"));

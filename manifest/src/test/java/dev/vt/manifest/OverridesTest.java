@@ -50,6 +50,8 @@ class OverridesTest {
                         "resources",
                         "scaling",
                         "placement",
+                        "regions",
+                        "fallback",
                         "sleep_after",
                         "deploy",
                         "health"));

@@ -1,7 +1,6 @@
 package dev.vt.scheduler;
 
 import dev.vt.scheduler.placement.Placement;
-import dev.vt.scheduler.view.BlockedView;
 import dev.vt.scheduler.view.DesiredState;
 import dev.vt.scheduler.view.GroupSpec;
 import dev.vt.scheduler.view.GroupView;
@@ -67,8 +66,8 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
     /** Returns the nodes of the instances that will keep running. */
     abstract List<String> stayingNodes();
 
-    /** After placement, decides which old instances can stop now and reports the remaining gap. */
-    abstract void settle();
+    /** After placement, decides which old instances can stop now and returns the remaining gap. */
+    abstract Standing settle();
 
     final Set<String> avoidedNodes() {
         return replacements.failedNodes();
@@ -121,10 +120,10 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
             return false;
         }
         // When most nodes are unresponsive, a missing report is no evidence of failure.
-        return !pass.snapshot.massSuspicion()
-                || pass.node(instance)
-                        .map(node -> node.health() == NodeHealth.ONLINE)
-                        .orElse(true);
+        return pass.node(instance)
+                .map(node ->
+                        node.health() == NodeHealth.ONLINE || !(node.cutOff() || pass.snapshot.massSuspicion(node)))
+                .orElse(true);
     }
 
     /** Stops a draining instance: immediately if it has failed, otherwise when its grace period ends. */
@@ -166,28 +165,6 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
 
     final void placed(String nodeId) {
         placedNodes.add(nodeId);
-    }
-
-    /** Records the gap, and emits a notice only if the reason or the counts have changed. */
-    final void report(@Nullable Missing missing, int ready, int matching) {
-        BlockedView before = group.blocked();
-        if (missing == null) {
-            if (before != null) {
-                pass.notices.add(new Action.Unblock(group.key()));
-            }
-            return;
-        }
-        pass.gaps.add(new Gap(group.key(), missing.reason, missing.detail, missing.blocked, wanted, ready, matching));
-        if (missing.blocked) {
-            if (before == null
-                    || !before.reason().equals(missing.reason)
-                    || before.wanted() != wanted
-                    || before.placed() != matching) {
-                pass.notices.add(new Action.Block(group.key(), missing.reason, missing.detail, wanted, matching));
-            }
-        } else if (before != null) {
-            pass.notices.add(new Action.Unblock(group.key()));
-        }
     }
 
     final Missing stalled() {

@@ -140,7 +140,7 @@ final class InPlacePass extends GroupPass {
     }
 
     @Override
-    void settle() {
+    Standing settle() {
         boolean ready = keeper != null && matches(keeper) && countsAsReady(keeper);
         int matching = placedNodes.size() + (keeper != null && matches(keeper) ? 1 : 0);
         if (blocked != null) {
@@ -154,7 +154,7 @@ final class InPlacePass extends GroupPass {
         } else if (missing == null && holding > 0 && keeper == null) {
             missing = waitingForStop();
         }
-        report(missing, ready ? 1 : 0, matching);
+        return new Standing(missing, ready ? 1 : 0, matching);
     }
 
     private Missing waitingForStop() {

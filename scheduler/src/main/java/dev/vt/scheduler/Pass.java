@@ -14,6 +14,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The state that the groups of one pass share, and their decisions so far. Used by the planning thread only. */
@@ -26,6 +29,8 @@ final class Pass {
     final List<Gap> gaps = new ArrayList<>();
     final List<DrainBlocker> drainBlockers = new ArrayList<>();
     private final Map<String, Integer> evictions = new HashMap<>();
+    private final Set<String> availableRegions;
+    private final Set<String> cutOffRegions;
     private @Nullable Placer placer;
     private @Nullable Instant wakeAt;
 
@@ -33,6 +38,22 @@ final class Pass {
         this.snapshot = snapshot;
         this.config = config;
         this.now = now;
+        this.availableRegions = regions(snapshot, NodeView::isAvailable);
+        this.cutOffRegions = regions(snapshot, NodeView::cutOff);
+    }
+
+    private static Set<String> regions(Snapshot snapshot, Predicate<NodeView> condition) {
+        return snapshot.nodes().stream().filter(condition).map(NodeView::region).collect(Collectors.toSet());
+    }
+
+    /** Returns the regions that have an available node. */
+    Set<String> availableRegions() {
+        return availableRegions;
+    }
+
+    /** Returns the regions that have a node which is cut off. */
+    Set<String> cutOffRegions() {
+        return cutOffRegions;
     }
 
     /** Creates the placer on first use, so that a pass that places nothing does not index the nodes. */
@@ -45,8 +66,7 @@ final class Pass {
 
     /** Whether the instance's node is deleted, disabled, revoked or offline. */
     boolean lost(InstanceView instance) {
-        int index = snapshot.nodeIndex(instance.nodeId());
-        return index < 0 || snapshot.nodes().get(index).lost(snapshot.massSuspicion());
+        return snapshot.lost(instance.nodeId());
     }
 
     boolean onDrainingNode(InstanceView instance) {

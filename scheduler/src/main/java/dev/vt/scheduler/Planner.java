@@ -8,6 +8,7 @@ import dev.vt.scheduler.view.GroupKey;
 import dev.vt.scheduler.view.GroupSpec;
 import dev.vt.scheduler.view.GroupView;
 import dev.vt.scheduler.view.InstanceView;
+import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.SchedulerConfig;
 import dev.vt.scheduler.view.Snapshot;
 import java.time.Instant;
@@ -16,6 +17,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +38,13 @@ public final class Planner {
      */
     public Plan plan(Snapshot snapshot, SchedulerConfig config, Instant logTime, IdSource ids) {
         Pass pass = new Pass(snapshot, config, logTime);
-        List<GroupPass> groups = new ArrayList<>(snapshot.groups().size());
-        snapshot.groups().forEach(group -> groups.add(GroupPass.of(pass, group)));
-        StartOrder.hold(groups);
+        List<GroupPass> whole = snapshot.groups().stream()
+                .map(group -> GroupPass.of(pass, group))
+                .toList();
+        StartOrder.hold(whole);
+        List<RegionSplit> splits = whole.stream().map(RegionSplit::new).toList();
+        List<GroupPass> groups =
+                splits.stream().flatMap(split -> split.passes().stream()).toList();
         groups.forEach(GroupPass::assess);
         for (GroupPass group : groups) {
             if (group instanceof RollingPass rolling) {
@@ -46,7 +53,7 @@ public final class Planner {
         }
         groups.forEach(GroupPass::demand);
         List<Action> actions = place(pass, groups, ids);
-        groups.forEach(GroupPass::settle);
+        splits.forEach(RegionSplit::settle);
         for (GroupPass group : groups) {
             if (group instanceof RollingPass rolling && group.spec != null) {
                 Request request = Request.of(group, group.spec, 0);
@@ -77,7 +84,54 @@ public final class Planner {
         if (replaced != null && one.matches(replaced) && replaced.desired() == DesiredState.RUNNING) {
             staying.remove(replaced.nodeId());
         }
-        return pass.placer().explain(group, spec, staying, one.avoidedNodes(), replaced);
+        Set<String> regions = spec.inPlace() ? Set.of() : RegionSplit.allowed(pass, group, spec);
+        if (group.regions().namesRegions() && !spec.inPlace()) {
+            regions = Set.of(
+                    replaced == null
+                            ? nextRegion(group)
+                            : pass.node(replaced).map(NodeView::region).orElse(""));
+        }
+        return pass.placer().explain(group, spec.within(regions), staying, one.avoidedNodes(), replaced);
+    }
+
+    private static String nextRegion(GroupView group) {
+        Map<String, Integer> now = group.regions().shares(group.wanted());
+        return group.regions().shares(group.wanted() + 1).entrySet().stream()
+                .filter(share -> !share.getValue().equals(now.get(share.getKey())))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
+    }
+
+    /** Returns the replicas that are assigned to fallback regions, by group. */
+    public List<Displacement> displacements(Snapshot snapshot, SchedulerConfig config, Instant logTime) {
+        Pass pass = new Pass(snapshot, config, logTime);
+        return snapshot.groups().stream()
+                .flatMap(group -> new RegionSplit(GroupPass.of(pass, group)).displacements().stream())
+                .toList();
+    }
+
+    /**
+     * Places a task in a region of its process: the first named or fallback region in which it fits.
+     *
+     * @param task with the regions and the instances of its process
+     */
+    public Placement placeTask(
+            Snapshot snapshot, SchedulerConfig config, Instant logTime, GroupView task, GroupSpec spec) {
+        Pass pass = new Pass(snapshot, config, logTime);
+        List<String> named = task.regions().ranked();
+        boolean mayFallBack = !pass.availableRegions().containsAll(named);
+        List<Set<String>> choices = named.isEmpty()
+                ? List.of(RegionSplit.allowed(pass, task, spec))
+                : Stream.concat(named.stream(), mayFallBack ? task.regions().fallback().stream() : Stream.empty())
+                        .map(Set::of)
+                        .toList();
+        Set<String> regions = choices.stream()
+                .filter(choice ->
+                        pass.placer().wouldFit(task, spec.within(choice), List.of()) instanceof Placement.Placed)
+                .findFirst()
+                .orElse(choices.getFirst());
+        return pass.placer().place(task, spec.within(regions), List.of(), Set.of());
     }
 
     private static List<Action> place(Pass pass, List<GroupPass> groups, IdSource ids) {

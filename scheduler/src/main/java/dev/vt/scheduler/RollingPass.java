@@ -216,13 +216,13 @@ final class RollingPass extends GroupPass {
     }
 
     @Override
-    void settle() {
+    Standing settle() {
         boolean drainFirst = false;
         if (spec != null && held == null && !outgoing.isEmpty() && !replacements.stalled()) {
             boolean anyoneWent = drainWhatMay(spec);
             drainFirst = !anyoneWent && drainFirst(spec);
         }
-        report(missing(drainFirst), ready(keepers) + ready(outgoing), keepers.size() + placedNodes.size());
+        return new Standing(missing(drainFirst), ready(keepers) + ready(outgoing), keepers.size() + placedNodes.size());
     }
 
     private static int ready(List<Member> members) {
@@ -327,7 +327,7 @@ final class RollingPass extends GroupPass {
 
     /**
      * Picks the instance to stop first: one that is not ready, then one on a troubled node, then one on the node with
-     * most of the group, then the oldest id.
+     * most of the group, then the oldest id. With named regions it is the newest id, so that fallback copies go first.
      */
     private Member firstToGo(List<Member> members) {
         Map<String, Integer> perNode = new HashMap<>();
@@ -337,7 +337,11 @@ final class RollingPass extends GroupPass {
                 .thenComparing(member -> !member.onTroubledNode(pass))
                 .thenComparingInt(
                         member -> -perNode.getOrDefault(member.instance().nodeId(), 0))
-                .thenComparing(Member::id);
+                .thenComparing(
+                        Member::id,
+                        group.regions().namesRegions()
+                                ? Comparator.<String>reverseOrder()
+                                : Comparator.<String>naturalOrder());
         Optional<Member> first = members.stream().min(order);
         return first.orElseThrow();
     }

@@ -57,7 +57,7 @@ class DeterminismTest {
             }
             Collections.shuffle(groups, random);
             Snapshot shuffled = Snapshot.of(
-                    nodes, groups, world.orgViews(), world.volumeViews().reversed(), world.massSuspicion);
+                    nodes, groups, world.orgViews(), world.volumeViews().reversed(), world.suspectedRegions());
             assertThat(new Planner().plan(shuffled, world.config, world.now, counting()))
                     .isEqualTo(expected);
         }

@@ -2,6 +2,7 @@ package dev.vt.scheduler;
 
 import com.google.errorprone.annotations.FormatMethod;
 import dev.vt.kernel.IdSource;
+import dev.vt.kernel.RegionCounts;
 import dev.vt.scheduler.view.BlockedView;
 import dev.vt.scheduler.view.DesiredState;
 import dev.vt.scheduler.view.FailureView;
@@ -72,6 +73,8 @@ final class World {
         boolean clockSkew;
         boolean fenced;
         boolean drainForced;
+        String region = "";
+        boolean cutOff;
         Map<String, String> labels = Map.of();
         String arch = "amd64";
         List<NodeView.DriverView> drivers = List.of(new NodeView.DriverView("sim", 0));
@@ -110,6 +113,7 @@ final class World {
         List<String> capabilities = List.of();
         List<String> volumes = List.of();
         List<String> dependsOn = List.of();
+        RegionCounts regions = RegionCounts.NONE;
         boolean secretsMissing;
         boolean envDeleted;
         int scale = 1;
@@ -250,7 +254,8 @@ final class World {
                 config.firstBackoff(),
                 config.maxBackoff(),
                 config.maxEvictionsPerGroup(),
-                config.maxEvictionsPerNode());
+                config.maxEvictionsPerNode(),
+                config.defaultRegion());
         return node(id, allocatableMib);
     }
 
@@ -317,7 +322,7 @@ final class World {
     }
 
     Snapshot snapshot() {
-        return Snapshot.of(nodeViews(), groupViews(), orgViews(), volumeViews(), massSuspicion)
+        return Snapshot.of(nodeViews(), groupViews(), orgViews(), volumeViews(), suspectedRegions())
                 .with(List.of(), respread);
     }
 
@@ -360,7 +365,9 @@ final class World {
                     count,
                     node.bootFailures,
                     free(block, node.addresses),
-                    PooledMemory.UNSHARED));
+                    PooledMemory.UNSHARED,
+                    node.region,
+                    node.cutOff));
         }
         return views;
     }
@@ -413,7 +420,8 @@ final class World {
                     members,
                     failures,
                     group.blocked,
-                    group.dependsOn));
+                    group.dependsOn,
+                    group.regions));
         }
         return views;
     }
@@ -512,7 +520,10 @@ final class World {
     void obey() {
         for (Instance instance : instances.values()) {
             Node node = nodes.get(instance.node);
-            if (node == null || node.health == NodeHealth.OFFLINE || instance.status == InstanceStatus.STOPPED) {
+            if (node == null
+                    || node.health == NodeHealth.OFFLINE
+                    || node.cutOff
+                    || instance.status == InstanceStatus.STOPPED) {
                 continue;
             }
             switch (instance.desired) {
@@ -547,5 +558,9 @@ final class World {
     @FormatMethod
     private void log(String format, Object... arguments) {
         log.add("%6d ".formatted(Duration.between(START, now).toSeconds()) + format.formatted(arguments));
+    }
+
+    Set<String> suspectedRegions() {
+        return massSuspicion ? Set.of("") : Set.of();
     }
 }

@@ -1,5 +1,6 @@
 package dev.vt.manifest.schema;
 
+import dev.vt.kernel.RegionName;
 import dev.vt.manifest.schema.Shape.ChoiceShape;
 import dev.vt.manifest.schema.Shape.FlagShape;
 import dev.vt.manifest.schema.Shape.IntegerShape;
@@ -428,6 +429,15 @@ public final class ManifestSchema {
             new IntegerShape(0, 604_800),
             "Idle time after which an instance sleeps until the next connection, such as \"5m\". Defaults to 0, which means never.");
 
+    private static final KnownKey REGIONS = key(
+            "regions",
+            new MapShape("region", Pattern.compile(RegionName.PATTERN), new IntegerShape(0, 100), 0, 16),
+            "Number of replicas in each region, such as { fra = 2, iad = 1 }. vt scale and autoscaling keep these proportions. Defaults to one region, the cluster's default.");
+    private static final KnownKey FALLBACK = key(
+            "fallback",
+            new ListShape(formed(1, 32, RegionName.PATTERN, "the name of a region"), 0, 16),
+            "Regions that run the replicas of a region while it is unreachable or has no active node, in order of preference.");
+
     private static final KnownKey PROCESSES = key(
                     "processes",
                     new MapShape(
@@ -465,6 +475,8 @@ public final class ManifestSchema {
                                             .outsideGroupHash(),
                                     RESOURCES,
                                     SCALING.outsideGroupHash(),
+                                    REGIONS.outsideGroupHash(),
+                                    FALLBACK.outsideGroupHash(),
                                     SLEEP_AFTER,
                                     RESTART,
                                     PORTS,
@@ -654,6 +666,8 @@ public final class ManifestSchema {
                 SCHEDULE_TIMEOUT,
                 RESOURCES,
                 SCALING,
+                REGIONS,
+                FALLBACK,
                 SLEEP_AFTER,
                 HEALTH,
                 PLACEMENT,

@@ -1,5 +1,6 @@
 package dev.vt.scheduler.deploy;
 
+import dev.vt.kernel.RegionCounts;
 import dev.vt.kernel.VmmLimits;
 import dev.vt.scheduler.view.LabelTerm;
 import dev.vt.scheduler.view.NodeState;
@@ -8,9 +9,12 @@ import dev.vt.scheduler.view.Reasons;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.SchedulerConfig;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks whether any node could run a process if it were idle, online and active. Pure. Current load and health are
@@ -83,6 +87,35 @@ public final class Feasibility {
         return disk < wantedDisk
                 ? Optional.of(size(demand, Reasons.NO_CAPACITY_DISK, "disk", wantedDisk, disk))
                 : Optional.empty();
+    }
+
+    /** Like {@link #check}, for each region that the process names. A fallback region is checked too, before it is needed. */
+    public static Optional<Obstacle> check(
+            Demand demand, RegionCounts regions, List<NodeView> all, SchedulerConfig config) {
+        Map<String, List<NodeView>> byRegion = all.stream()
+                .filter(node -> node.state() != NodeState.REVOKED)
+                .collect(Collectors.groupingBy(NodeView::region));
+        if (!regions.namesRegions() || byRegion.isEmpty()) {
+            return check(demand, all, config);
+        }
+        return Stream.concat(regions.ranked().stream(), regions.fallback().stream())
+                .flatMap(region -> byRegion.containsKey(region)
+                        ? check(demand, byRegion.getOrDefault(region, List.of()), config)
+                                .map(found -> new Obstacle(
+                                        found.reason(), "in region " + region + ": " + found.cause(), found.fix()))
+                                .stream()
+                        : Stream.of(unknownRegion(demand, region, byRegion.keySet())))
+                .findFirst();
+    }
+
+    private static Obstacle unknownRegion(Demand demand, String region, Set<String> known) {
+        String others = known.stream().filter(name -> !name.isEmpty()).sorted().collect(Collectors.joining(", "));
+        return new Obstacle(
+                Reasons.NO_NODE_MATCHES,
+                "process " + demand.processType() + " names region " + region + ", which has no node; "
+                        + (others.isEmpty() ? "the cluster has no regions" : "the regions are " + others),
+                "change regions or fallback of processes." + demand.processType()
+                        + " in vt.toml, or ask an operator to add a node to the region");
     }
 
     private static long largest(List<NodeView> nodes, ToLongFunction<NodeView> size) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -59,7 +60,8 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                     spec.resources(),
                     spec.architectures(),
                     spec.capabilities(),
-                    spec.placement().require());
+                    spec.placement().require(),
+                    spec.placement().regions());
             Candidates candidates = known.get(signature);
             if (candidates == null) {
                 candidates = filter(spec, leavingId);
@@ -91,9 +93,22 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                         node -> "the VM must be placed on "
                                 + snapshot.node(only).map(NodeView::name).orElse(only));
             }
+            Set<String> regions = spec.placement().regions();
+            if (!regions.isEmpty()) {
+                left = keep(
+                        left,
+                        node -> regions.contains(node.region()),
+                        Reasons.OTHER_REGION,
+                        node -> "the workload belongs " + HomeRegions.describe(regions));
+            }
+            boolean cutOff = !regions.isEmpty()
+                    && left.stream().anyMatch(node -> snapshot.nodes().get(node).cutOff());
             left = keep(left, NodeView::acceptsWork, Reasons.NO_NODES_ACTIVE, Source::unavailable);
             if (left.isEmpty()) {
-                return blocked(Reasons.NO_NODES_ACTIVE, "no node is active and online");
+                String where = regions.isEmpty() ? "" : HomeRegions.describe(regions) + " ";
+                return cutOff
+                        ? blocked(Reasons.REGION_UNREACHABLE, "the nodes " + where + "are unreachable")
+                        : blocked(Reasons.NO_NODES_ACTIVE, "no node " + where + "is active and online");
             }
             boolean tooManyVcpus = left.stream()
                     .flatMap(node -> snapshot.nodes().get(node).drivers().stream())
@@ -285,6 +300,7 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                 Resources resources,
                 List<String> architectures,
                 List<String> capabilities,
-                List<LabelTerm> require) {}
+                List<LabelTerm> require,
+                Set<String> regions) {}
     }
 }

@@ -1,6 +1,7 @@
 package dev.vt.scheduler.view;
 
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,5 +48,25 @@ public record GroupSpec(
     /** Whether its instances share the sleep pool of their node. */
     public boolean sleeps() {
         return capabilities.contains(SLEEP);
+    }
+
+    /** Returns this spec for the nodes of some regions only; for all nodes if the set is empty. */
+    public GroupSpec within(Set<String> regions) {
+        return new GroupSpec(
+                hash,
+                releaseId,
+                secretsVersionId,
+                deployId,
+                driver,
+                architectures,
+                capabilities,
+                resources,
+                placement.within(regions),
+                strategy,
+                rollout,
+                restart,
+                volumeIds,
+                stopGraceSeconds,
+                secretsMissing);
     }
 }

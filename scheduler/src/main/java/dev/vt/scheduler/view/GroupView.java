@@ -1,5 +1,6 @@
 package dev.vt.scheduler.view;
 
+import dev.vt.kernel.RegionCounts;
 import java.util.List;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +27,58 @@ public record GroupView(
         List<InstanceView> instances,
         List<FailureView> failures,
         @Nullable BlockedView blocked,
-        List<String> dependsOn) {
+        List<String> dependsOn,
+        RegionCounts regions) {
     public GroupView {
         dependsOn = List.copyOf(dependsOn);
         instances = List.copyOf(instances);
         failures = List.copyOf(failures);
+    }
+
+    /** Creates a group that names no region. */
+    public GroupView(
+            GroupKey key,
+            String orgId,
+            int priority,
+            @Nullable GroupSpec spec,
+            OptionalInt scale,
+            int scalingMin,
+            boolean envDeleted,
+            List<InstanceView> instances,
+            List<FailureView> failures,
+            @Nullable BlockedView blocked,
+            List<String> dependsOn) {
+        this(
+                key,
+                orgId,
+                priority,
+                spec,
+                scale,
+                scalingMin,
+                envDeleted,
+                instances,
+                failures,
+                blocked,
+                dependsOn,
+                RegionCounts.NONE);
+    }
+
+    /** Returns a part of this group that is planned as a group of its own. */
+    public GroupView part(
+            GroupSpec partSpec, int replicas, List<InstanceView> members, List<FailureView> partFailures) {
+        return new GroupView(
+                key,
+                orgId,
+                priority,
+                partSpec,
+                OptionalInt.of(replicas),
+                scalingMin,
+                envDeleted,
+                members,
+                partFailures,
+                blocked,
+                dependsOn,
+                regions);
     }
 
     /**

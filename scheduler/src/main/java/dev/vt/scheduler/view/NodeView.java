@@ -18,6 +18,8 @@ import java.util.Map;
  * @param used the sum over instances and VMs not yet reported stopped, including overhead; those that may sleep count as their pool
  * @param instances the number of those instances and VMs
  * @param bootFailures the boot failures of its instances in the last 10 min
+ * @param region empty if it has none
+ * @param cutOff it fell silent together with its whole region, and may still be running
  */
 public record NodeView(
         String id,
@@ -37,7 +39,9 @@ public record NodeView(
         int instances,
         int bootFailures,
         FreeAddresses addresses,
-        PooledMemory sleepPool) {
+        PooledMemory sleepPool,
+        String region,
+        boolean cutOff) {
     public NodeView {
         labels = Map.copyOf(labels);
         drivers = List.copyOf(drivers);
@@ -77,12 +81,19 @@ public record NodeView(
                 newInstances,
                 bootFailures,
                 addresses,
-                sleepPool);
+                sleepPool,
+                region,
+                cutOff);
     }
 
     /** Whether new instances may be placed on it. */
     public boolean acceptsWork() {
         return state == NodeState.ACTIVE && health == NodeHealth.ONLINE && !fenced;
+    }
+
+    /** Whether it accepts new instances, or is expected to do so again shortly. */
+    public boolean isAvailable() {
+        return state == NodeState.ACTIVE && health != NodeHealth.OFFLINE && !fenced && !cutOff;
     }
 
     /** Whether it gets new work only if no other node fits. */

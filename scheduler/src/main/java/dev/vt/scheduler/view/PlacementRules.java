@@ -2,6 +2,7 @@ package dev.vt.scheduler.view;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param spreadBy label whose values are the domains to spread over
  * @param policy the policy that the workload names
  * @param vm null for an instance
+ * @param regions the regions whose nodes may be chosen; empty: all
  */
 public record PlacementRules(
         List<LabelTerm> require,
@@ -22,7 +24,8 @@ public record PlacementRules(
         List<String> together,
         String spreadBy,
         Policy policy,
-        @Nullable Standalone vm) {
+        @Nullable Standalone vm,
+        Set<String> regions) {
     public static final PlacementRules NONE = new PlacementRules(List.of(), List.of(), List.of(), List.of(), "zone");
 
     public PlacementRules {
@@ -30,6 +33,36 @@ public record PlacementRules(
         prefer = List.copyOf(prefer);
         apart = List.copyOf(apart);
         together = List.copyOf(together);
+        regions = Set.copyOf(regions);
+    }
+
+    /** Creates rules that allow every region. */
+    public PlacementRules(
+            List<LabelTerm> require,
+            List<Preference> prefer,
+            List<String> apart,
+            List<String> together,
+            String spreadBy,
+            Policy policy,
+            @Nullable Standalone vm) {
+        this(require, prefer, apart, together, spreadBy, policy, vm, Set.of());
+    }
+
+    public PlacementRules within(Set<String> allowed) {
+        return new PlacementRules(require, prefer, apart, together, spreadBy, policy, vm, allowed);
+    }
+
+    /** Whether the node has the labels that the hard rules demand of a single node. */
+    public boolean admits(NodeView node) {
+        return require.stream().allMatch(term -> term.holds(node.labels()))
+                && policy.rules().stream()
+                        .filter(rule ->
+                                rule.on() == PolicyRule.Target.NODE_LABELS && rule.scope() == PolicyRule.Scope.NODE)
+                        .allMatch(rule -> switch (rule.effect()) {
+                            case REQUIRE -> rule.selects(node.labels());
+                            case FORBID -> !rule.selects(node.labels());
+                            case PREFER, AVOID -> true;
+                        });
     }
 
     /** Creates the rules of a process without a policy. */

@@ -7,6 +7,8 @@ public final class Reasons {
     public static final String QUOTA_PREFIX = "org_quota_exceeded:";
     public static final String POLICY_MISSING = "policy_missing";
     public static final String OTHER_NODE_REQUIRED = "other_node_required";
+    public static final String OTHER_REGION = "other_region";
+    public static final String REGION_UNREACHABLE = "region_unreachable";
     public static final String NO_NODES_ACTIVE = "no_nodes_active";
     public static final String NO_NODE_DRIVER = "no_node_driver";
     public static final String MISSING_PREFIX = "missing:";

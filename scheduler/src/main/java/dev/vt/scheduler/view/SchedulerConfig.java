@@ -21,6 +21,7 @@ import java.util.Map;
  * @param maxBackoff the longest delay between replacements
  * @param maxEvictionsPerGroup concurrent evictions from draining nodes, per group
  * @param maxEvictionsPerNode concurrent evictions per node
+ * @param defaultRegion for new workloads that name no region; empty: that of the oldest node
  */
 public record SchedulerConfig(
         long reservedMemoryBytes,
@@ -35,7 +36,8 @@ public record SchedulerConfig(
         Duration firstBackoff,
         Duration maxBackoff,
         int maxEvictionsPerGroup,
-        int maxEvictionsPerNode) {
+        int maxEvictionsPerNode,
+        String defaultRegion) {
     private static final long MIB = 1L << 20;
 
     public static final SchedulerConfig DEFAULT = new SchedulerConfig(
@@ -51,7 +53,8 @@ public record SchedulerConfig(
             Duration.ofSeconds(5),
             Duration.ofSeconds(300),
             2,
-            20);
+            20,
+            "");
 
     public SchedulerConfig {
         driverOrder = List.copyOf(driverOrder);

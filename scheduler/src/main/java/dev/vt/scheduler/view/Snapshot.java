@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The input of one pass, at one event id. A pass plans every group of the snapshot. A partial snapshot holds whole
@@ -19,7 +20,8 @@ public final class Snapshot {
     private final Map<String, Integer> nodeIndex;
     private final Map<String, OrgView> orgs;
     private final Map<String, VolumeView> volumes;
-    private final boolean massSuspicion;
+    private final Set<String> suspectedRegions;
+    private final boolean hasRegions;
     private final List<Resident> residents;
     private final RespreadView respread;
 
@@ -28,10 +30,11 @@ public final class Snapshot {
             List<GroupView> groups,
             List<OrgView> orgs,
             List<VolumeView> volumes,
-            boolean massSuspicion) {
+            Set<String> suspectedRegions) {
         this.nodes = sorted(nodes, Comparator.comparing(NodeView::id));
         this.groups = sorted(groups, Comparator.comparing(GroupView::key));
-        this.massSuspicion = massSuspicion;
+        this.suspectedRegions = Set.copyOf(suspectedRegions);
+        this.hasRegions = nodes.stream().anyMatch(node -> !node.region().isEmpty());
         this.nodeIndex = HashMap.newHashMap(nodes.size());
         for (int i = 0; i < this.nodes.size(); i++) {
             if (nodeIndex.put(this.nodes.get(i).id(), i) != null) {
@@ -50,7 +53,8 @@ public final class Snapshot {
     private Snapshot(Snapshot base, List<Resident> residents, RespreadView respread) {
         this.nodes = base.nodes;
         this.groups = base.groups;
-        this.massSuspicion = base.massSuspicion;
+        this.suspectedRegions = base.suspectedRegions;
+        this.hasRegions = base.hasRegions;
         this.nodeIndex = base.nodeIndex;
         this.orgs = base.orgs;
         this.volumes = base.volumes;
@@ -59,7 +63,7 @@ public final class Snapshot {
     }
 
     /**
-     * @param massSuspicion more than half of the nodes became unresponsive together, so no instance is replaced for
+     * @param suspectedRegions those in which more than half of the nodes became unresponsive together, so no instance is replaced for
      *     that reason alone
      */
     public static Snapshot of(
@@ -67,8 +71,8 @@ public final class Snapshot {
             List<GroupView> groups,
             List<OrgView> orgs,
             List<VolumeView> volumes,
-            boolean massSuspicion) {
-        return new Snapshot(nodes, groups, orgs, volumes, massSuspicion);
+            Set<String> suspectedRegions) {
+        return new Snapshot(nodes, groups, orgs, volumes, suspectedRegions);
     }
 
     private static <T> List<T> sorted(List<T> values, Comparator<T> order) {
@@ -123,8 +127,20 @@ public final class Snapshot {
         return Optional.ofNullable(volumes.get(volumeId));
     }
 
-    public boolean massSuspicion() {
-        return massSuspicion;
+    /** Whether most nodes of this node's region are unresponsive. The nodes without a region count as one region. */
+    public boolean massSuspicion(NodeView node) {
+        return suspectedRegions.contains(node.region());
+    }
+
+    /** Whether any node has a region. */
+    public boolean hasRegions() {
+        return hasRegions;
+    }
+
+    /** Whether the node is deleted, or its instances must be replaced elsewhere. */
+    public boolean lost(String nodeId) {
+        int index = nodeIndex(nodeId);
+        return index < 0 || nodes.get(index).lost(massSuspicion(nodes.get(index)));
     }
 
     /** Returns this snapshot with the workloads that policies select, and with the conditions for spreading instances out. */

@@ -45,7 +45,9 @@ class FeasibilityTest {
                 1,
                 0,
                 FreeAddresses.NONE,
-                PooledMemory.UNSHARED);
+                PooledMemory.UNSHARED,
+                "",
+                false);
     }
 
     private static Feasibility.Demand demand(String arch, long memoryMib, long diskMib, String... require) {

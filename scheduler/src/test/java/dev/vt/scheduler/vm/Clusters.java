@@ -41,7 +41,9 @@ final class Clusters {
                 0,
                 0,
                 new FreeAddresses("fd00::/80", List.of(new FreeAddresses.Range(1, 1000))),
-                PooledMemory.UNSHARED);
+                PooledMemory.UNSHARED,
+                labels.getOrDefault("region", ""),
+                false);
     }
 
     static NodeView node(String id, long memoryGib) {

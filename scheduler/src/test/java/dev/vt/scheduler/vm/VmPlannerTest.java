@@ -268,4 +268,22 @@ class VmPlannerTest {
         return Preemption.victims(planner, Clusters.vm("new", 5, Clusters.priority(priority), Map.of()), candidates)
                 .map(victims -> victims.stream().map(Preemption.Candidate::id).toList());
     }
+
+    @Test
+    void aVmLeavesItsRegionOnlyForANamedNode() {
+        List<NodeView> nodes = List.of(
+                Clusters.node("node_a", 64, Map.of("region", "fra"), NodeState.ACTIVE),
+                Clusters.node("node_b", 8, Map.of("region", "iad"), NodeState.DRAINING),
+                Clusters.node("node_c", 128, Map.of("region", "sin"), NodeState.ACTIVE));
+        VmPlanner planner =
+                new VmPlanner(nodes, List.of(), SchedulerConfig.DEFAULT, Strategy.MOST_FREE, Map.of("old", "iad"));
+        VmDemand old = Clusters.vm("old", 1, Policy.NONE, Map.of());
+
+        assertThat(planner.place(old))
+                .isEqualTo(new Placement.Blocked("no_nodes_active", "no node in region iad is active and online"));
+        assertThat(planner.place(old.onlyOn("node_c"))).isInstanceOf(Placement.Placed.class);
+        assertThat(planner.place(Clusters.vm("new", 1, Policy.NONE, Map.of())))
+                .extracting("nodeId")
+                .isEqualTo("node_a");
+    }
 }

@@ -112,12 +112,19 @@ public final class HaReconciler implements Feature, Reconciler {
             return ReconcileReport.NOTHING;
         }
         List<Node> nodes = context.state().read(Nodes::all);
-        List<Peer> peers = nodes.stream().map(HaReconciler::peer).toList();
+        // Witnesses come from the holder's own region, so that a region which is cut off keeps its VMs running.
+        Map<String, List<Peer>> peers = nodes.stream()
+                .collect(Collectors.groupingBy(
+                        Node::region, Collectors.mapping(HaReconciler::peer, Collectors.toList())));
         List<Outcome> outcomes = new ArrayList<>();
         for (Node node : nodes) {
             List<Vm> own = byNode.getOrDefault(node.id(), List.of());
             if (!own.isEmpty() || leases.containsKey(node.id())) {
-                changeLease(node, leases.getOrDefault(node.id(), LeaseRecord.NONE), own, peers)
+                changeLease(
+                                node,
+                                leases.getOrDefault(node.id(), LeaseRecord.NONE),
+                                own,
+                                peers.getOrDefault(node.region(), List.of()))
                         .ifPresent(outcomes::add);
             }
             if (NodeOutage.of(node).isPresent()) {

@@ -6,6 +6,7 @@ import dev.vt.control.compute.policy.Policies;
 import dev.vt.control.compute.workload.EffectiveProcess;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.Owner;
+import dev.vt.kernel.RegionCounts;
 import dev.vt.manifest.ProcessSpec;
 import dev.vt.scheduler.view.BlockedView;
 import dev.vt.scheduler.view.DesiredState;
@@ -165,7 +166,8 @@ public final class GroupReader {
                 members,
                 counted,
                 row.blocked,
-                found.map(process -> process.process().dependsOn()).orElse(List.of()));
+                found.map(process -> process.process().dependsOn()).orElse(List.of()),
+                found.map(process -> process.process().regions()).orElse(RegionCounts.NONE));
     }
 
     private GroupSpec spec(GroupRow row, EffectiveProcess.Found found, Policy policy) {

@@ -16,6 +16,7 @@ import dev.vt.scheduler.view.GroupSpec;
 import dev.vt.scheduler.view.GroupView;
 import dev.vt.scheduler.view.InstanceStatus;
 import dev.vt.scheduler.view.InstanceView;
+import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.RestartPolicy;
 import java.time.Clock;
 import java.time.Instant;
@@ -139,13 +140,13 @@ public final class GroupStatuses {
 
     /**
      * Whether the instance still counts as running. One that was told to stop on a lost node does not: that node may
-     * never report.
+     * never report. Nor does one in an unreachable region, which is replaced when the region returns.
      */
     private static boolean countsAsRunning(PlannerInput input, InstanceView instance) {
-        boolean lost = input.snapshot()
-                .node(instance.nodeId())
-                .map(node -> node.lost(input.snapshot().massSuspicion()))
-                .orElse(true);
+        if (input.snapshot().node(instance.nodeId()).map(NodeView::cutOff).orElse(false)) {
+            return false;
+        }
+        boolean lost = input.snapshot().lost(instance.nodeId());
         return instance.status() != InstanceStatus.STOPPED && !(lost && instance.desired() == DesiredState.STOPPED);
     }
 }

@@ -79,9 +79,9 @@ public final class SnapshotReader {
 
     Set<String> lostNodes(Handle handle) {
         List<NodeView> nodes = nodes(handle, LogHead.read(handle).logTime());
-        boolean massSuspicion = massSuspicion(nodes);
+        Set<String> suspected = suspectedRegions(nodes);
         return nodes.stream()
-                .filter(node -> node.lost(massSuspicion))
+                .filter(node -> node.lost(suspected.contains(node.region())))
                 .map(NodeView::id)
                 .collect(Collectors.toSet());
     }
@@ -93,7 +93,7 @@ public final class SnapshotReader {
         List<GroupView> groups = found.views();
         List<NodeView> nodes = nodes(handle, head.logTime());
         return new PlannerInput(
-                Snapshot.of(nodes, groups, orgs(handle), volumes(handle, groups, envId), massSuspicion(nodes))
+                Snapshot.of(nodes, groups, orgs(handle), volumes(handle, groups, envId), suspectedRegions(nodes))
                         .with(
                                 policies.selectVms() ? Residents.ofVms(vms.located(handle), policies) : List.of(),
                                 respread(handle)),
@@ -134,6 +134,14 @@ public final class SnapshotReader {
                 .map(org -> new OrgView(
                         org.getKey(), org.getValue().limits(), org.getValue().usage()))
                 .toList();
+    }
+
+    private Set<String> suspectedRegions(List<NodeView> nodes) {
+        Map<String, List<NodeView>> byRegion = nodes.stream().collect(Collectors.groupingBy(NodeView::region));
+        return byRegion.entrySet().stream()
+                .filter(region -> massSuspicion(region.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -200,6 +208,9 @@ public final class SnapshotReader {
         String arch = inventory.path("arch").asText();
         Map<String, String> labels = new HashMap<>(node.labels());
         labels.putIfAbsent("arch", arch);
+        if (!node.region().isEmpty()) {
+            labels.put("region", node.region());
+        }
         List<NodeView.DriverView> drivers = new ArrayList<>();
         inventory.path("drivers").forEach(driver -> drivers.add(driver(driver)));
         return new NodeView(
@@ -224,6 +235,8 @@ public final class SnapshotReader {
                 usage.instances(),
                 bootFailures,
                 AddressBlocks.from(node.overlayIpv6(), usage.nextAddress(), held),
-                sleepPool);
+                sleepPool,
+                node.region(),
+                node.cutOff());
     }
 }

@@ -20,12 +20,13 @@ import dev.vt.kernel.Digests;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.ProcessSpec;
+import dev.vt.scheduler.Planner;
 import dev.vt.scheduler.placement.Placement;
-import dev.vt.scheduler.placement.Placer;
 import dev.vt.scheduler.view.DesiredState;
 import dev.vt.scheduler.view.GroupKey;
 import dev.vt.scheduler.view.GroupSpec;
 import dev.vt.scheduler.view.GroupView;
+import dev.vt.scheduler.view.InstanceView;
 import dev.vt.scheduler.view.Policy;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.RestartPolicy;
@@ -88,6 +89,11 @@ public final class TaskInstances {
                     secrets,
                     Policies.read(handle)
                             .named(found.get().process().placement().policy()));
+            PlannerInput input = snapshots.env(handle, envId);
+            List<InstanceView> siblings = input.snapshot()
+                    .group(new GroupKey(envId, task.processType()))
+                    .map(GroupView::instances)
+                    .orElse(List.of());
             GroupView group = new GroupView(
                     new GroupKey(envId, task.taskId()),
                     Objects.requireNonNull(task.owner().orgId()),
@@ -96,12 +102,14 @@ public final class TaskInstances {
                     OptionalInt.of(1),
                     1,
                     false,
-                    List.of(),
+                    siblings,
                     List.of(),
                     null,
-                    List.of());
-            Placer placer = new Placer(snapshots.env(handle, envId).snapshot(), settings.get());
-            return new Offer(placer.place(group, spec, List.of(), Set.of()), secrets);
+                    List.of(),
+                    found.get().process().regions());
+
+            return new Offer(
+                    new Planner().placeTask(input.snapshot(), settings.get(), input.logTime(), group, spec), secrets);
         });
     }
 

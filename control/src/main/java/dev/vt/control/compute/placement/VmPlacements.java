@@ -3,6 +3,8 @@ package dev.vt.control.compute.placement;
 import dev.vt.control.compute.policy.Policies;
 import dev.vt.control.compute.policy.SchedulerSettings;
 import dev.vt.control.compute.reservation.VmLookup;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Precondition;
@@ -16,11 +18,14 @@ import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.vm.VmDemand;
 import dev.vt.scheduler.vm.VmPlanner;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state of the cluster for {@link VmPlanner}, which chooses nodes for standalone VMs. Thread-safe. */
@@ -81,11 +86,26 @@ public final class VmPlacements {
                     .map(node -> node.withoutDriver("container"))
                     .toList();
             return new View(
-                    new VmPlanner(nodes, residents, settings.get(), settings.vmStrategy()),
+                    new VmPlanner(nodes, residents, settings.get(), settings.vmStrategy(), regions(handle, located)),
                     policies,
                     located,
                     unmoved.orElse(null));
         });
+    }
+
+    /** A VM stays in the region of its last node, even if that node was deleted. */
+    private static Map<String, String> regions(Handle handle, List<VmLookup.Located> vms) {
+        Map<String, Node> nodes = Nodes.byId(
+                handle,
+                vms.stream().flatMap(vm -> Stream.ofNullable(vm.nodeId())).collect(Collectors.toSet()));
+        Map<String, String> regions = new HashMap<>();
+        for (VmLookup.Located vm : vms) {
+            Node node = vm.nodeId() == null ? null : nodes.get(vm.nodeId());
+            if (node != null && !(node.deleted() && node.region().isEmpty())) {
+                regions.put(vm.id(), node.region());
+            }
+        }
+        return regions;
     }
 
     /** Makes the draft fail unless the node still has this much memory free. */

@@ -42,7 +42,8 @@ public final class SchedulerSettings implements Supplier<SchedulerConfig> {
                 rules.firstBackoff(),
                 rules.maxBackoff(),
                 rules.maxEvictionsPerGroup(),
-                rules.maxEvictionsPerNode());
+                rules.maxEvictionsPerNode(),
+                rules.defaultRegion());
     }
 
     /** Returns the strategy for instances whose policy names none. */

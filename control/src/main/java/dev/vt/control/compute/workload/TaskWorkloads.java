@@ -45,6 +45,7 @@ public final class TaskWorkloads {
                 process.deploy(),
                 process.pullAlways(),
                 0,
+                process.regions(),
                 process.settings());
         return new EffectiveProcess.Found(
                 task, found.imageRef(), found.imageDigest(), found.platforms(), found.manifestHash());

@@ -52,7 +52,11 @@ public final class DeployFeasibility {
                                 + ".placement.policy in vt.toml, or ask an operator to create the policy")
                         .withDetails(Map.of("process_type", process.name(), "reason_code", Reasons.POLICY_MISSING)));
             }
-            Feasibility.check(demand(process, images.of(process.name()).image().architectures()), nodes, settings.get())
+            Feasibility.check(
+                            demand(process, images.of(process.name()).image().architectures()),
+                            process.regions(),
+                            nodes,
+                            settings.get())
                     .ifPresent(obstacle -> {
                         throw new ProblemException(Problem.of(ErrorCode.NODE_NOT_ELIGIBLE, obstacle.cause())
                                 .withHint(obstacle.fix())

@@ -229,7 +229,7 @@ final class DeployPlanner {
                     null,
                     name,
                     Objects.requireNonNullElse(scheduled, "starts " + wanted) + " ("
-                            + ProcessDiff.size(spec.resources()) + ")");
+                            + ProcessDiff.size(spec.resources()) + ")" + where(spec, wanted));
             return;
         }
         boolean same = running.release().id().equals(target.releaseId())
@@ -252,7 +252,12 @@ final class DeployPlanner {
             differences.add(spelled);
         }
         if (sameImage && keepsRunning(running.spec(), spec)) {
-            add(spelled.isEmpty() ? "same" : "update", "process", null, name, spelled);
+            add(
+                    spelled.isEmpty() ? "same" : "update",
+                    "process",
+                    null,
+                    name,
+                    spelled.isEmpty() ? "" : spelled + where(spec, wanted));
             return;
         }
         String what = differences.isEmpty() ? "release only" : String.join(", ", differences);
@@ -261,7 +266,8 @@ final class DeployPlanner {
                 "process",
                 null,
                 name,
-                what + "; " + Objects.requireNonNullElse(scheduled, "replaces " + wanted + " (" + how(spec) + ")"));
+                what + "; " + Objects.requireNonNullElse(scheduled, "replaces " + wanted + " (" + how(spec) + ")")
+                        + where(spec, wanted));
     }
 
     /** Whether the instances of a process outlive the release, given that the digest of their image stays the same. */
@@ -271,6 +277,12 @@ final class DeployPlanner {
                 && from.mounts().equals(to.mounts())
                 && Digests.ofJson(from.settings().groupDocument())
                         .equals(Digests.ofJson(to.settings().groupDocument()));
+    }
+
+    private static String where(ProcessSpec spec, int replicas) {
+        return spec.regions().namesRegions() && spec.schedule() == null
+                ? "; " + spec.regions().describe(replicas)
+                : "";
     }
 
     private static String how(ProcessSpec spec) {

@@ -8,8 +8,11 @@ import dev.vt.gossip.MemberState;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides the health of all nodes from their heartbeats, gossip and probes (ADR 65). Pure. */
 final class HealthRule {
@@ -25,14 +28,25 @@ final class HealthRule {
      * @param disabled a disabled node is expected to be silent
      * @param heartbeats the number of heartbeats since the last interruption
      * @param linked whether the node has a stream to this server, or another server receives its heartbeats
+     * @param cutOff whether it is recorded as silent together with its region
      */
     record Observation(
-            String nodeId, Health health, boolean disabled, int heartbeats, boolean linked, Signals signals) {}
+            String nodeId,
+            Health health,
+            boolean disabled,
+            int heartbeats,
+            boolean linked,
+            Signals signals,
+            String region,
+            boolean cutOff) {}
 
     record Verdict(Health health, String reason) {}
 
-    /** @param verdicts by node id */
-    record Assessment(boolean massSuspicion, Map<String, Verdict> verdicts) {}
+    /**
+     * @param suspectedRegions those in which so many nodes are silent that none of them becomes offline
+     * @param verdicts by node id
+     */
+    record Assessment(Set<String> suspectedRegions, Map<String, Verdict> verdicts) {}
 
     private final DetectionSection config;
 
@@ -40,18 +54,41 @@ final class HealthRule {
         this.config = config;
     }
 
+    /** Judges each region separately. The nodes without a region count as one, which is never unreachable. */
     Assessment assess(List<Observation> nodes) {
-        List<Observation> expected =
-                nodes.stream().filter(node -> node.health() != Health.OFFLINE).toList();
-        long unsteady = expected.stream()
-                .filter(node -> !node.disabled() && !isSteady(node))
-                .count();
-        boolean mass = unsteady > 1 && unsteady * 100 > (long) expected.size() * config.massSuspicionPercent();
         // Without a node in steady contact, this server may be the one that is cut off.
         boolean witnessed = nodes.stream().anyMatch(HealthRule::isSteady);
+        Map<String, List<Observation>> regions = nodes.stream().collect(Collectors.groupingBy(Observation::region));
+        Set<String> suspected = new HashSet<>();
         Map<String, Verdict> verdicts = new HashMap<>();
-        nodes.forEach(node -> verdicts.put(node.nodeId(), verdict(node, mass, witnessed)));
-        return new Assessment(mass, verdicts);
+        regions.forEach((region, members) -> {
+            List<Observation> expected = members.stream()
+                    .filter(node -> node.health() != Health.OFFLINE)
+                    .toList();
+            List<Observation> enabled =
+                    expected.stream().filter(node -> !node.disabled()).toList();
+            long unsteady = enabled.stream().filter(node -> !isSteady(node)).count();
+            boolean silent = regions.size() > 1 && !region.isEmpty() && unsteady > 0 && unsteady == enabled.size();
+            boolean mass =
+                    silent || (unsteady > 1 && unsteady * 100 > (long) expected.size() * config.massSuspicionPercent());
+            boolean unreachable = silent
+                    && witnessed
+                    && enabled.stream().allMatch(node -> isHostDown(node.signals()) || isLongSilent(node));
+            // After a partition, the nodes of a region reconnect one by one.
+            boolean settled =
+                    members.stream().anyMatch(node -> reached(node.signals().steadyFor(), config.offlineAfter()));
+            if (mass) {
+                suspected.add(region);
+            }
+            for (Observation node : members) {
+                verdicts.put(
+                        node.nodeId(),
+                        unreachable && enabled.contains(node)
+                                ? new Verdict(Health.SUSPECT, RegionOutages.REASON)
+                                : verdict(node, mass || (node.cutOff() && !settled), witnessed));
+            }
+        });
+        return new Assessment(suspected, verdicts);
     }
 
     /** Returns the silence after which a node may lose its health, and must send several heartbeats to regain it. */

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param drainForced whether the current drain also stops instances with volumes and VMs that cannot move
  * @param fenced whether the node is confirmed to run nothing and has not reported since
+ * @param cutOff whether the node fell silent together with its whole region, and has not returned
  * @param region empty if the node has none
  * @param inventoryJson the inventory that the agent reported
  */
@@ -33,6 +34,7 @@ public record Node(
         @Nullable String detail,
         boolean drainForced,
         boolean fenced,
+        boolean cutOff,
         Map<String, String> labels,
         String region,
         String overlayIpv6,
@@ -57,6 +59,7 @@ public record Node(
                 row.getString("detail"),
                 row.getBoolean("drain_forced"),
                 row.getBoolean("fenced"),
+                row.getBoolean("cut_off"),
                 labels(Json.parse(row.getString("labels"))),
                 row.getString("region"),
                 row.getString("overlay_ipv6"),

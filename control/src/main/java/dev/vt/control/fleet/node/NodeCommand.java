@@ -20,6 +20,9 @@ sealed interface NodeCommand {
     /** A health change that the monitor detected. */
     record Observe(NodeState.Health health, String reasonCode, ObjectNode signals) implements NodeCommand {}
 
+    /** The monitor's report that the node is silent together with its whole region. */
+    record CutOff(ObjectNode signals) implements NodeCommand {}
+
     /**
      * The monitor's report that an enrolled machine has not connected.
      *

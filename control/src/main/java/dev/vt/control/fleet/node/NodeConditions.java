@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -25,7 +26,7 @@ public final class NodeConditions {
     private final Heartbeats heartbeats;
     private final Supplier<DetectionSection> config;
     private final Map<String, Flaps> flaps = new HashMap<>();
-    private volatile boolean massSuspicion;
+    private volatile Set<String> suspectedRegions = Set.of();
 
     public NodeConditions(Clock clock, Heartbeats heartbeats, Supplier<DetectionSection> config) {
         this.clock = clock;
@@ -34,11 +35,11 @@ public final class NodeConditions {
     }
 
     /**
-     * Whether more than {@code massSuspicionPercent} of the nodes are silent together, or have only just returned. The
+     * Whether more than {@code massSuspicionPercent} of the region's nodes are silent together, or have only just returned. The
      * server's own network is then the likelier cause, so no node is evicted for silence.
      */
-    public boolean massSuspicion() {
-        return massSuspicion;
+    public boolean massSuspicion(String region) {
+        return suspectedRegions.contains(region);
     }
 
     /**
@@ -58,8 +59,8 @@ public final class NodeConditions {
                 .orElse(false);
     }
 
-    void massSuspicion(boolean active) {
-        massSuspicion = active;
+    void suspectedRegions(Set<String> regions) {
+        suspectedRegions = Set.copyOf(regions);
     }
 
     synchronized void changed(String nodeId) {

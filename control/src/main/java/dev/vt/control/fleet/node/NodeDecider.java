@@ -42,6 +42,11 @@ final class NodeDecider {
                         ? Decision.unchanged()
                         : Decision.accept(
                                 new NodeEvent.StateChanged(member.admission(), health, signals, reason, null));
+            case NodeCommand.CutOff(ObjectNode signals) ->
+                member.health() == Health.OFFLINE || member.admission() == Admission.REVOKED
+                        ? Decision.unchanged()
+                        : Decision.accept(new NodeEvent.StateChanged(
+                                member.admission(), Health.SUSPECT, signals, RegionOutages.REASON, null));
             case NodeCommand.Await(boolean abandoned, String reason) ->
                 member.admission() != Admission.ENROLLED
                         ? Decision.unchanged()

@@ -159,7 +159,7 @@ final class NodeHandlers {
         return change(
                 call,
                 "nodes.fence",
-                node -> new NodeCommand.Fence(who, reason, conditions.massSuspicion()),
+                node -> new NodeCommand.Fence(who, reason, node.cutOff() || conditions.massSuspicion(node.region())),
                 node -> "fenced");
     }
 

@@ -77,17 +77,21 @@ final class NodeMonitor implements Reconciler {
         List<HealthRule.Observation> observations =
                 watched.stream().map(this::observation).toList();
         HealthRule.Assessment assessment = new HealthRule(config.get()).assess(observations);
-        conditions.massSuspicion(assessment.massSuspicion());
+        conditions.suspectedRegions(assessment.suspectedRegions());
         List<String> problems = new ArrayList<>();
         int changed = 0;
         for (HealthRule.Observation node : observations) {
             HealthRule.Verdict verdict =
                     Objects.requireNonNull(assessment.verdicts().get(node.nodeId()));
-            if (verdict.health() == node.health()) {
+            boolean cutOff = verdict.reason().equals(RegionOutages.REASON) && !node.cutOff();
+            if (verdict.health() == node.health() && !cutOff) {
                 continue;
             }
             switch (nodes.observe(
-                    node.nodeId(), new NodeCommand.Observe(verdict.health(), verdict.reason(), signals(node)))) {
+                    node.nodeId(),
+                    cutOff
+                            ? new NodeCommand.CutOff(signals(node))
+                            : new NodeCommand.Observe(verdict.health(), verdict.reason(), signals(node)))) {
                 case SystemMutations.Outcome.Applied applied -> {
                     changed++;
                     if (node.health() == NodeState.Health.ONLINE) {
@@ -102,7 +106,7 @@ final class NodeMonitor implements Reconciler {
                             node.signals().silence().toMillis(),
                             node.signals().gossip(),
                             node.signals().probe(),
-                            assessment.massSuspicion());
+                            conditions.massSuspicion(node.region()));
                 }
                 case SystemMutations.Outcome.Unchanged unchanged -> {}
                 case SystemMutations.Outcome.Refused(var problem) ->
@@ -145,7 +149,9 @@ final class NodeMonitor implements Reconciler {
                 node.state() == Admission.DISABLED,
                 heartbeats.last(node.id()).map(Heartbeats.Last::count).orElse(0),
                 connected.test(node.id()) || elsewhere.test(node.id()),
-                heartbeats.liveness().signals(node.id()));
+                heartbeats.liveness().signals(node.id()),
+                node.region(),
+                node.cutOff());
     }
 
     private ObjectNode signals(HealthRule.Observation node) {

@@ -29,6 +29,7 @@ final class NodeProjection implements Projection {
                     "detail text COLLATE \"C\"",
                     "drain_forced boolean NOT NULL",
                     "fenced boolean NOT NULL",
+                    "cut_off boolean NOT NULL",
                     "labels text COLLATE \"C\" NOT NULL",
                     "region text COLLATE \"C\" NOT NULL",
                     "overlay_ipv6 text COLLATE \"C\" NOT NULL",
@@ -57,7 +58,7 @@ final class NodeProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 5;
+        return 6;
     }
 
     @Override
@@ -94,6 +95,10 @@ final class NodeProjection implements Projection {
                     row.put("drain_forced", true);
                 } else if (state != NodeState.Admission.DRAINING) {
                     row.put("drain_forced", false);
+                }
+                // An operator's state change replaces the reason, but the node stays cut off.
+                if (health != NodeState.Health.SUSPECT || RegionOutages.REASON.equals(reason)) {
+                    row.put("cut_off", health == NodeState.Health.SUSPECT);
                 }
                 if (health != NodeState.Health.OFFLINE) {
                     row.put("fenced", false);
@@ -140,6 +145,7 @@ final class NodeProjection implements Projection {
         row.put("fenced", false);
         row.put("labels", CanonicalJson.text(Json.toTree(e.labels())));
         row.put("region", "");
+        row.put("cut_off", false);
         row.put("overlay_ipv6", e.overlayIpv6());
         row.put("wireguard_public_key", e.wireguardPublicKey());
         row.put("overlay_key_generation", 1);

@@ -30,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** Serves the endpoint that puts machines into a region after they have joined. */
 public final class RegionAssignment implements Feature {
     record Assign(
-            @Doc("If absent, the machines leave their region.") @Text(max = 32, pattern = RegionName.PATTERN) @Nullable
+            @Doc("If absent, the machines leave their region.")
+            @Text(max = 32, pattern = "^" + RegionName.PATTERN + "$")
+            @Nullable
             String region,
 
             @Doc("Names or ids. A name stands for the node, the edge and the server that have it.")

@@ -45,7 +45,9 @@ class DrainPlannerTest {
                 0,
                 0,
                 new FreeAddresses("fd00::/80", List.of(new FreeAddresses.Range(1, 9))),
-                PooledMemory.UNSHARED);
+                PooledMemory.UNSHARED,
+                "",
+                false);
     }
 
     private static MovableVm vm(

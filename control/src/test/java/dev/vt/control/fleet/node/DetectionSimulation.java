@@ -45,6 +45,8 @@ final class DetectionSimulation {
         final Set<Health> history = EnumSet.noneOf(Health.class);
         Health health = Health.ONLINE;
         long offlineAt = -1;
+        String region = "";
+        boolean cutOff;
         boolean gossipBlocked;
         boolean probeBlocked;
         boolean oldAgent;
@@ -131,7 +133,7 @@ final class DetectionSimulation {
             boolean linked = fault != Fault.AGENT_DEAD && now - lastHeard < 30_000;
             int count = heartbeats.last(id).map(Heartbeats.Last::count).orElse(0);
             return new HealthRule.Observation(
-                    id, health, false, count, linked, heartbeats.liveness().signals(id));
+                    id, health, false, count, linked, heartbeats.liveness().signals(id), region, cutOff);
         }
     }
 
@@ -223,7 +225,10 @@ final class DetectionSimulation {
                 .assess(machines.stream().map(Machine::observation).toList())
                 .verdicts();
         for (Machine machine : machines) {
-            machine.health = Objects.requireNonNull(verdicts.get(machine.id)).health();
+            HealthRule.Verdict verdict = Objects.requireNonNull(verdicts.get(machine.id));
+            machine.health = verdict.health();
+            machine.cutOff = verdict.health() == Health.SUSPECT
+                    && (machine.cutOff || verdict.reason().equals(RegionOutages.REASON));
             machine.history.add(machine.health);
             if (machine.health == Health.OFFLINE && machine.offlineAt < 0) {
                 machine.offlineAt = now;

@@ -225,7 +225,7 @@ class NodeMonitorTest {
         beat(all.get(2));
         monitor.reconcile();
 
-        assertThat(conditions.massSuspicion()).isTrue();
+        assertThat(conditions.massSuspicion("")).isTrue();
         assertThat(nodes.find(all.get(0)).orElseThrow().health()).isEqualTo(Health.SUSPECT);
         assertThat(nodes.find(all.get(1)).orElseThrow().health()).isEqualTo(Health.SUSPECT);
         assertThat(nodes.find(all.get(2)).orElseThrow().health()).isEqualTo(Health.ONLINE);

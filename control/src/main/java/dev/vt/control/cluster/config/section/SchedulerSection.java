@@ -2,6 +2,7 @@ package dev.vt.control.cluster.config.section;
 
 import dev.vt.control.cluster.config.section.Key.Unit;
 import dev.vt.kernel.ByteSize;
+import dev.vt.kernel.RegionName;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,6 +36,7 @@ import java.util.List;
  * @param rebalanceRest how long the rebalancer leaves a VM alone after any migration
  * @param rebalanceMoves the number of running migrations in the cluster at which the rebalancer starts no more
  * @param sleepPoolPercent the percentage of a node's allocatable memory that its instances with sleep_after share
+ * @param defaultRegion the region of new processes, volumes and VMs that name none; if empty, that of the oldest node
  */
 public record SchedulerSection(
         @Key(
@@ -92,7 +94,10 @@ public record SchedulerSection(
         @Key(value = 6, max = 720, unit = Unit.HOURS) Duration rebalanceRest,
 
         @Key(value = 2, min = 1, max = 100) int rebalanceMoves,
-        @Key(value = 50, min = 1, max = 100) int sleepPoolPercent) {
+        @Key(value = 50, min = 1, max = 100) int sleepPoolPercent,
+
+        @Key(words = "", form = "(" + RegionName.PATTERN + ")?")
+        String defaultRegion) {
     public SchedulerSection {
         driverOrder = List.copyOf(driverOrder);
     }
