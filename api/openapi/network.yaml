@@ -31,6 +31,8 @@ paths:
                 mtu: { type: [integer, "null"], minimum: 1280, maximum: 9000, description: "Defaults to 1350. A larger value requires span `node`." }
                 span: { enum: [node, cluster, null], description: "With `node`, only VMs on the same node reach each other. Defaults to `cluster`." }
                 gateway: { enum: [none, null], description: "The network's gateway. There is none: a VM's default route uses its first interface." }
+                bridge: { type: [string, "null"], maxLength: 15, description: "A bridge or Ethernet interface of the nodes. The network is then their LAN, which assigns the addresses; mtu defaults to 1500." }
+                vlan: { type: [integer, "null"], minimum: 0, maximum: 4094, description: "The 802.1Q id of a bridged network. Absent or 0 for untagged frames." }
       responses:
         "201": { $ref: "#/components/responses/VmNetworkMutation" }
         "200": { $ref: "#/components/responses/VmNetworkMutation" }
@@ -60,6 +62,8 @@ paths:
                 mtu: { type: integer, minimum: 1280, maximum: 9000 }
                 span: { enum: [node, cluster] }
                 gateway: { enum: [none] }
+                bridge: { type: string, maxLength: 15, description: "Only for a bridged network." }
+                vlan: { type: integer, minimum: 0, maximum: 4094, description: "0 removes the VLAN." }
       responses:
         "200": { $ref: "#/components/responses/VmNetworkMutation" }
     delete:
@@ -122,6 +126,8 @@ components:
         mtu: { type: integer }
         span: { enum: [node, cluster], description: "Whether only VMs on the same node reach each other, or all members." }
         gateway: { enum: [none] }
+        bridge: { type: [string, "null"], description: "The bridge or interface of the nodes; null for a private network. In a bridged network, cidr6 and the members' ipv6 are link-local." }
+        vlan: { type: [integer, "null"] }
         vms:
           type: array
           items:
@@ -129,5 +135,6 @@ components:
             required: [vm_id, ipv6, ipv4]
             properties:
               vm_id: { $ref: "#/components/schemas/Id" }
+              mac: { type: string }
               ipv6: { type: string }
               ipv4: { type: [string, "null"] }

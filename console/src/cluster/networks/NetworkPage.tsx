@@ -4,7 +4,7 @@ import { Action, Empty, KeyValues, Page, Section, Status, Table, Time } from '..
 import { clusterHref } from '../hrefs';
 import { VmLink } from '../links';
 import { Named, useNameFilter } from '../Named';
-import { changedSettings, networkFields, settingFlags, SPANS, type Network } from './settings';
+import { changedSettings, lanOf, networkFields, settingFlags, SPANS, unusedFields, type Network } from './settings';
 
 const PARENT = { label: 'Networks', href: '/cluster/networks' };
 
@@ -15,11 +15,13 @@ export default function NetworkPage() {
         <Page key={network.id} title={network.name} crumbs={[PARENT]} actions={<Actions network={network} />}>
           <KeyValues
             items={{
-              'IPv6 prefix': <span class="mono">{network.cidr6}</span>,
+              'Bridged to': network.bridge && <span class="mono">{lanOf(network)}</span>,
+              Addresses: network.bridge && 'Assigned by the LAN (DHCP)',
+              'IPv6 prefix': !network.bridge && <span class="mono">{network.cidr6}</span>,
               'IPv4 prefix': network.cidr4 && <span class="mono">{network.cidr4}</span>,
-              Span: SPANS[network.span],
+              Span: !network.bridge && SPANS[network.span],
               MTU: network.mtu,
-              'VXLAN ID': network.vni,
+              'VXLAN ID': !network.bridge && network.vni,
               Created: <Time value={network.created_at} />,
             }}
           />
@@ -42,6 +44,7 @@ function Actions({ network }: { network: Network }) {
         submitLabel="Save"
         description={inUse && 'While the network has VMs, only its name can change.'}
         fields={networkFields(network)}
+        hide={unusedFields}
         command={(values) => [
           'vt',
           'vms',
@@ -87,7 +90,7 @@ function Members({ network }: { network: Network }) {
       disabled={candidates.length === 0 && 'Only a stopped VM can be added'}
       fields={{
         vm_id: { label: 'VM', type: 'select', options: candidates.map(({ id, name }) => ({ value: id, label: name })) },
-        ipv6: { ...address, label: 'IPv6 address' },
+        ipv6: { ...address, label: 'IPv6 address', hidden: Boolean(network.bridge) },
         ipv4: { ...address, label: 'IPv4 address', hidden: !network.cidr4 },
       }}
       command={({ vm_id, ipv6, ipv4 }) => [
@@ -120,8 +123,9 @@ function Members({ network }: { network: Network }) {
         columns={[
           { header: 'VM', cell: ({ vm_id }) => <VmLink id={vm_id} /> },
           { header: 'Status', cell: ({ vm }) => vm && <Status value={vm.status} /> },
-          { header: 'IPv6 address', cell: ({ ipv6 }) => <span class="mono">{ipv6}</span> },
-          { header: 'IPv4 address', cell: ({ ipv4 }) => <span class="mono">{ipv4 ?? '–'}</span> },
+          { header: 'MAC address', cell: ({ mac }) => <span class="mono">{mac}</span> },
+          !network.bridge && { header: 'IPv6 address', cell: ({ ipv6 }) => <span class="mono">{ipv6}</span> },
+          !network.bridge && { header: 'IPv4 address', cell: ({ ipv4 }) => <span class="mono">{ipv4 ?? '–'}</span> },
           {
             header: '',
             cell: ({ vm_id, vm }) => (

@@ -2,7 +2,7 @@ import { Link, useLocation } from 'wouter-preact';
 import { send, useList } from '../../api';
 import { Action, Empty, Page, Table } from '../../ui';
 import { clusterHref } from '../hrefs';
-import { changedSettings, networkFields, settingFlags, SPANS } from './settings';
+import { changedSettings, lanOf, networkFields, settingFlags, SPANS, unusedFields } from './settings';
 
 export default function Networks() {
   const [, navigate] = useLocation();
@@ -12,6 +12,7 @@ export default function Networks() {
       variant="primary"
       icon="plus"
       fields={networkFields()}
+      hide={unusedFields}
       command={(values) => ['vt', 'vms', 'networks', 'create', values.name || 'NAME', settingFlags(values)]}
       run={(values, key) =>
         send('post', '/v1/networks', {}, { body: { name: values.name, ...changedSettings(values) }, key })
@@ -20,7 +21,11 @@ export default function Networks() {
     />
   );
   return (
-    <Page title="Networks" description="Private networks that give VMs an additional interface." actions={create}>
+    <Page
+      title="Networks"
+      description="Additional interfaces for VMs: in a private network, or in the LAN of the nodes."
+      actions={create}
+    >
       <Table
         label="Networks"
         rows={useList('/v1/networks', {})}
@@ -32,7 +37,8 @@ export default function Networks() {
             sort: ({ name }) => name,
             cell: ({ name }) => <Link href={clusterHref('networks', name)}>{name}</Link>,
           },
-          { header: 'IPv6 prefix', cell: ({ cidr6 }) => <span class="mono">{cidr6}</span> },
+          { header: 'Bridged to', cell: (network) => <span class="mono">{lanOf(network) ?? '–'}</span> },
+          { header: 'IPv6 prefix', cell: ({ bridge, cidr6 }) => <span class="mono">{bridge ? '–' : cidr6}</span> },
           { header: 'IPv4 prefix', cell: ({ cidr4 }) => <span class="mono">{cidr4 ?? '–'}</span> },
           { header: 'Span', cell: ({ span }) => SPANS[span] },
           { header: 'MTU', cell: ({ mtu }) => mtu },

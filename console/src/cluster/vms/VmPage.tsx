@@ -93,8 +93,8 @@ function Progress({ vm }: { vm: Vm }) {
 }
 
 function Overview({ vm }: { vm: Vm }) {
-  const networks = (useList('/v1/networks', {}).data ?? []).flatMap(({ name, vms }) =>
-    vms.filter(({ vm_id }) => vm_id === vm.id).map((member) => ({ name, ...member })),
+  const networks = (useList('/v1/networks', {}).data ?? []).flatMap(({ name, bridge, vms }) =>
+    vms.filter(({ vm_id }) => vm_id === vm.id).map((member) => ({ name, bridge, ...member })),
   );
   return (
     <>
@@ -139,9 +139,10 @@ function Overview({ vm }: { vm: Vm }) {
               'DNS name': <span class="mono">{`${vm.name}.vm.vt.internal`}</span>,
               Networks:
                 networks.length > 0 &&
-                networks.map(({ name, ipv4, ipv6 }) => (
+                networks.map(({ name, bridge, mac, ipv4, ipv6 }) => (
                   <div key={name}>
-                    <Link href={clusterHref('networks', name)}>{name}</Link> <span class="mono">{ipv4 ?? ipv6}</span>
+                    <Link href={clusterHref('networks', name)}>{name}</Link>{' '}
+                    <span class="mono">{bridge ? mac : (ipv4 ?? ipv6)}</span>
                   </div>
                 )),
               Labels: <LabelTags labels={vm.labels} />,

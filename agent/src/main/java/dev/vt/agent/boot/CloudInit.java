@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.Json;
+import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Subnet;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.channel.GuestConfig;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +27,9 @@ final class CloudInit {
      */
     private static final String NETWORK_ON_EVERY_BOOT =
             "#cloud-config\n{\"updates\": {\"network\": {\"when\": [\"boot-new-instance\", \"boot\"]}}}\n";
+
+    /** Higher than the metric that any DHCP client or router advertisement gives a route. */
+    private static final int FALLBACK_METRIC = 4096;
 
     private CloudInit() {}
 
@@ -56,19 +61,36 @@ final class CloudInit {
         ArrayNode devices = out.putArray("config");
         for (int i = 0; i < nics.size(); i++) {
             VmSpec.Nic nic = nics.get(i);
+            boolean bridged = i > 0 && network.joined().get(i - 1).lan() != null;
             ArrayNode subnets = devices.addObject()
                     .put("type", "physical")
                     .put("name", "eth" + i)
                     .put("mac_address", nic.mac())
                     .put("mtu", nic.mtu())
-                    .put("accept-ra", false)
+                    .put("accept-ra", bridged)
                     .putArray("subnets");
             if (i == 0) {
-                ObjectNode first = address(subnets, network.address() + "/128").put("gateway", network.gateway());
+                ObjectNode first = address(subnets, network.address() + "/128");
                 Optional<GuestConfig.Ipv4> ipv4 = GuestConfigs.ipv4(network);
-                ipv4.ifPresent(own -> address(subnets, own.address()).put("gateway", own.gateway()));
+                if (network.joined().stream().anyMatch(joined -> joined.lan() != null)) {
+                    ArrayNode routes = first.putArray("routes");
+                    fallbackRoute(
+                            routes,
+                            Subnet.of(Ipv6Prefix.parse(network.address()))
+                                    .prefix()
+                                    .toString(),
+                            network.gateway());
+                    fallbackRoute(routes, "::/0", network.gateway());
+                    ipv4.ifPresent(own -> fallbackRoute(
+                            address(subnets, own.address()).putArray("routes"), "0.0.0.0/0", own.gateway()));
+                } else {
+                    first.put("gateway", network.gateway());
+                    ipv4.ifPresent(own -> address(subnets, own.address()).put("gateway", own.gateway()));
+                }
                 ipv4.map(GuestConfig.Ipv4::dns).orElse(network.dns()).forEach(first.putArray("dns_nameservers")::add);
                 network.search().forEach(first.putArray("dns_search")::add);
+            } else if (bridged) {
+                subnets.addObject().put("type", "dhcp4");
             } else {
                 WorkloadSpec.Joined joined = network.joined().get(i - 1);
                 address(subnets, joined.ipv6());
@@ -78,6 +100,11 @@ final class CloudInit {
             }
         }
         return out;
+    }
+
+    /** A default route from the LAN takes precedence, because replies to clients behind its router must leave through the LAN. */
+    private static void fallbackRoute(ArrayNode routes, String prefix, String gateway) {
+        routes.addObject().put("network", prefix).put("gateway", gateway).put("metric", FALLBACK_METRIC);
     }
 
     private static ObjectNode address(ArrayNode subnets, String withLength) {

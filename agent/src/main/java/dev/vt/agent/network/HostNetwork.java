@@ -14,6 +14,8 @@ import dev.vt.overlay.filter.IptablesExemption;
 import dev.vt.overlay.filter.PacketFilter;
 import dev.vt.overlay.filter.TapGuard;
 import dev.vt.overlay.filter.Traffic;
+import dev.vt.overlay.lan.HostLinks;
+import dev.vt.overlay.lan.LanPorts;
 import dev.vt.overlay.mesh.Mesh;
 import dev.vt.overlay.mesh.NearestRegions;
 import dev.vt.overlay.mesh.PeerView;
@@ -74,6 +76,7 @@ public final class HostNetwork implements AutoCloseable {
     private volatile Map<String, Long> drops = Map.of();
     private volatile Map<String, Traffic> traffic = Map.of();
     private volatile List<String> addresses = List.of();
+    private volatile @Nullable HostLinks links;
     private boolean closed;
 
     /**
@@ -139,6 +142,7 @@ public final class HostNetwork implements AutoCloseable {
 
     /** @return the threads that were started */
     public List<Thread> start(Supervisor supervisor) {
+        readLinks();
         List<Thread> threads = new ArrayList<>();
         mesh.ifPresent(own -> threads.add(supervisor.start(
                 "mesh", own::run, () -> conditions.set("agent_internal", "the overlay mesh reconciler failed"))));
@@ -151,6 +155,19 @@ public final class HostNetwork implements AutoCloseable {
                 this::followDistances,
                 () -> conditions.set("agent_internal", "the task that orders regions failed")));
         return threads;
+    }
+
+    private void readLinks() {
+        try {
+            links = LanPorts.links(NetworkNamespace.OWN);
+        } catch (CommandException e) {
+            log.warn("could not list the host's interfaces", e);
+        }
+    }
+
+    /** Returns the interfaces that bridged networks can use, as of the last repair. */
+    public Optional<HostLinks> links() {
+        return Optional.ofNullable(links);
     }
 
     /** Returns whether a plan's packet filter is active. Instances must not start before that. */
@@ -221,6 +238,7 @@ public final class HostNetwork implements AutoCloseable {
                     firewall.forget();
                     translator.forget();
                     dns.forget();
+                    readLinks();
                     detectUplink(network);
                     enforce(network, revision);
                     count(network);

@@ -7,8 +7,10 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.filter.FilterScope;
 import dev.vt.overlay.filter.TapGuard;
+import dev.vt.overlay.lan.LanPorts;
 import dev.vt.overlay.segment.Segments;
 import dev.vt.runtime.VmDriver.NetworkDevice;
 import dev.vt.runtime.VmSpec;
@@ -45,6 +47,7 @@ public final class TapNetwork implements BootResources.Network {
     private static final String GATEWAY = "fe80::1";
 
     private static final int MAX_JOINED = 3;
+    private static final String MACVLAN = "m";
     private static final Path NETWORK_DEVICES = Path.of("/sys/class/net");
     private static final Pattern FAILED_LINE = Pattern.compile("Command failed [^:]*:(\\d+)");
     private static final Path SYSCTL = Path.of("/proc/sys/net/ipv6/conf");
@@ -54,6 +57,7 @@ public final class TapNetwork implements BootResources.Network {
     private final String alias;
     private final String group;
     private final TapGuard guard;
+    private final LanPorts lans;
     private final BooleanSupplier isolated;
     /** The taps that may have a guard chain. Read from the host once, then tracked in memory. */
     private @Nullable Set<String> guarded;
@@ -65,6 +69,7 @@ public final class TapNetwork implements BootResources.Network {
         FilterScope scope = FilterScope.of(nodeId);
         this.group = Integer.toString(scope.group());
         this.guard = new TapGuard(NetworkNamespace.OWN, scope);
+        this.lans = new LanPorts(NetworkNamespace.OWN, nodeId, guard);
         this.isolated = isolated;
     }
 
@@ -73,11 +78,18 @@ public final class TapNetwork implements BootResources.Network {
         return "v" + number + TapNames.tapName(id).substring(2);
     }
 
+    /** Returns the name of the macvlan device that connects such a tap to a LAN. */
+    private static String macvlan(String joinedTap) {
+        return MACVLAN + joinedTap.substring(1);
+    }
+
     /** Returns all tap names that an instance or VM may use. */
     private static Stream<String> taps(String id) {
         return Stream.concat(
                 Stream.of(TapNames.tapName(id)),
-                IntStream.rangeClosed(1, MAX_JOINED).mapToObj(n -> joinedTap(id, n)));
+                IntStream.rangeClosed(1, MAX_JOINED)
+                        .mapToObj(n -> joinedTap(id, n))
+                        .flatMap(tap -> Stream.of(tap, macvlan(tap))));
     }
 
     /** Returns the name of the container's end of the veth pair. */
@@ -149,7 +161,7 @@ public final class TapNetwork implements BootResources.Network {
         List<VmSpec.Nic> nics = new ArrayList<>();
         nics.add(new VmSpec.Nic(kind == NetworkDevice.VETH ? peerName(instanceId) : tap, mac, network.mtu()));
         for (WorkloadSpec.Joined joined : network.joined()) {
-            nics.add(join(joinedTap(instanceId, nics.size()), joined, owner.getAsInt()));
+            nics.add(join(joinedTap(instanceId, nics.size()), joined, network, owner.getAsInt()));
         }
         return nics;
     }
@@ -240,11 +252,15 @@ public final class TapNetwork implements BootResources.Network {
      * Creates a tap on the network's bridge, which applying the plan has created. The anti-spoofing rules are installed
      * before any frame can pass.
      */
-    private VmSpec.Nic join(String tap, WorkloadSpec.Joined joined, int owner) {
+    private VmSpec.Nic join(String tap, WorkloadSpec.Joined joined, WorkloadSpec.Network network, int owner) {
         steps(List.of(
                 new Step("tap", "tuntap add dev " + tap + " mode tap user " + owner),
                 new Step("tap", "link set dev " + tap + " alias \"" + alias + "\" addrgenmode none group " + group)));
         guarded().add(tap);
+        if (joined.lan() instanceof WorkloadSpec.Lan lan) {
+            connect(new LanPorts.Port(tap, macvlan(tap), joined.mac(), joined.mtu(), lan), network);
+            return new VmSpec.Nic(tap, joined.mac(), joined.mtu());
+        }
         try {
             guard.guard(
                     tap, joined.mac(), address(joined.ipv6()), joined.ipv4() == null ? null : address(joined.ipv4()));
@@ -256,6 +272,18 @@ public final class TapNetwork implements BootResources.Network {
                 new Step("segment", "link set dev " + tap + " mtu " + joined.mtu() + " master " + bridge),
                 new Step("link", "link set dev " + tap + " up")));
         return new VmSpec.Nic(tap, joined.mac(), joined.mtu());
+    }
+
+    private void connect(LanPorts.Port port, WorkloadSpec.Network network) {
+        guarded().add(port.macvlan());
+        try {
+            lans.connect(port, Subnet.of(Ipv6Prefix.parse(network.address())));
+        } catch (LanPorts.LanUnavailableException e) {
+            throw new BootException("network_setup_failed", String.valueOf(e.getMessage()), e);
+        } catch (CommandException e) {
+            throw new BootException(
+                    "network_setup_failed", "could not connect to " + port.lan().bridge() + ": " + e.getMessage(), e);
+        }
     }
 
     private static String address(String withLength) {
@@ -285,7 +313,7 @@ public final class TapNetwork implements BootResources.Network {
 
     /** Returns the names of the taps that have this node's alias. */
     List<String> ownTaps() {
-        return Stream.of("tun", "veth")
+        return Stream.of("tun", "veth", "macvlan")
                 .map(type -> Json.parse(HostCommand.run(List.of("ip", "-j", "-d", "link", "show", "type", type))))
                 .flatMap(links ->
                         Stream.iterate(0, i -> i < links.size(), i -> i + 1).map(links::get))
@@ -299,6 +327,9 @@ public final class TapNetwork implements BootResources.Network {
         if (guarded().contains(tap)) {
             guard.release(tap);
             guarded().remove(tap);
+            if (tap.startsWith(MACVLAN)) {
+                lans.removeUnusedVlans();
+            }
         }
     }
 

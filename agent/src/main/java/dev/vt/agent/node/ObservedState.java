@@ -21,6 +21,7 @@ import dev.vt.identity.MemberCredentials;
 import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.GuestCpus;
 import dev.vt.kernel.Json;
+import dev.vt.overlay.lan.HostLinks;
 import dev.vt.runtime.DriverFacts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ record ObservedState(
         json.set("log_forwarders", logForwarders.observed());
         json.set("log_losses", logs.losses().observed());
         hostNetwork.flatMap(HostNetwork::observed).ifPresent(overlay -> json.set("overlay", overlay));
+        hostNetwork.flatMap(HostNetwork::links).ifPresent(links -> json.set(HostLinks.OBSERVED, Json.toTree(links)));
         ObjectNode pools = json.putObject("pools");
         for (Pool pool : volumes.pools()) {
             pools.putObject(pool.name()).put("free_bytes", pool.facts().freeBytes());

@@ -47,6 +47,33 @@ class CloudInitTest {
         assertThat(text(files, "vendor-data")).startsWith("#cloud-config\n");
     }
 
+    @Test
+    void aBridgedInterfaceUsesDhcpAndItsRouterIsPreferred() throws Exception {
+        ObjectNode vm = (ObjectNode) Json.toTree(Objects.requireNonNull(
+                Workloads.of("vm_1").firmware("uefi").vm("own", 1).spec()));
+        vm.set("network", Json.parse("""
+                {"address": "fd00::101:0:0:7", "gateway": "fe80::1", "mtu": 1420, "dns": [], "search": [], "ports": [],
+                  "joined": [{"network_id": "net_1", "mac": "02:00:00:00:00:02", "mtu": 1500, "ipv6": "fe80::ff:fe00:2/64",
+                    "lan": {"bridge": "br0", "vlan": 0}}]}
+                """));
+        Map<String, byte[]> files = CloudInit.files(
+                Json.MAPPER.treeToValue(vm, WorkloadSpec.class),
+                List.of(
+                        new VmSpec.Nic("tap0", "02:00:00:00:00:01", 1420),
+                        new VmSpec.Nic("tap1", "02:00:00:00:00:02", 1500)));
+        assertThat(Json.parse(text(files, "network-config"))).isEqualTo(Json.parse("""
+                {"version": 1, "config": [
+                  {"type": "physical", "name": "eth0", "mac_address": "02:00:00:00:00:01", "mtu": 1420, "accept-ra": false, "subnets": [
+                    {"type": "static", "address": "fd00::101:0:0:7/128", "dns_nameservers": [], "dns_search": [], "routes": [
+                      {"network": "fd00::/64", "gateway": "fe80::1", "metric": 4096},
+                      {"network": "::/0", "gateway": "fe80::1", "metric": 4096}]},
+                    {"type": "static", "address": "100.64.16.7/10", "routes": [
+                      {"network": "0.0.0.0/0", "gateway": "100.64.15.254", "metric": 4096}]}]},
+                  {"type": "physical", "name": "eth1", "mac_address": "02:00:00:00:00:02", "mtu": 1500, "accept-ra": true, "subnets": [
+                    {"type": "dhcp4"}]}]}
+                """));
+    }
+
     private static String text(Map<String, byte[]> files, String name) {
         return new String(Objects.requireNonNull(files.get(name)), StandardCharsets.UTF_8);
     }

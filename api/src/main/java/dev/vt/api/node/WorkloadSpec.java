@@ -281,6 +281,7 @@ public record WorkloadSpec(
      * @param mac the interface's MAC address
      * @param ipv6 its address with the network's prefix length
      * @param ipv4 likewise; absent if the network has no IPv4
+     * @param lan absent for a private network
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -289,7 +290,21 @@ public record WorkloadSpec(
             String mac,
             int mtu,
             String ipv6,
-            @Nullable String ipv4) {}
+            @Nullable String ipv4,
+            @Nullable Lan lan) {
+        /** Creates an interface in a private network. */
+        public Joined(String networkId, String mac, int mtu, String ipv6, @Nullable String ipv4) {
+            this(networkId, mac, mtu, ipv6, ipv4, null);
+        }
+    }
+
+    /**
+     * The LAN of a bridged network. The guest has only its link-local address, and asks the LAN for others.
+     *
+     * @param bridge the name of a bridge or an Ethernet interface of the host
+     * @param vlan the 802.1Q id; 0 for untagged frames
+     */
+    public record Lan(String bridge, int vlan) {}
 
     /** A file that the guest's init writes before it starts the process. */
     public record File(String path, String content, boolean executable) {}

@@ -30,6 +30,9 @@ public final class NetworkCli implements ResourceProvider {
             Column.of("IPV6", "cidr6"),
             Column.of("IPV4", "cidr4"),
             Column.of("SPAN", "span"),
+            new Column(
+                    "BRIDGE",
+                    doc -> doc.str("bridge") + (doc.str("vlan").isEmpty() ? "" : " (VLAN " + doc.str("vlan") + ")")),
             new Column("VMS", doc -> Integer.toString(doc.list("vms").size())));
 
     public static final ResourceType IPAM = ResourceType.inCluster(
@@ -75,7 +78,7 @@ public final class NetworkCli implements ResourceProvider {
         commands.extend(
                 "vms",
                 vms -> vms.addParent(
-                        "networks", "Manage additional private networks for VMs", NetworkCli::addNetworksCommands));
+                        "networks", "Manage private and bridged networks for VMs", NetworkCli::addNetworksCommands));
         commands.movedTo("vms networks", "networks", "network");
         commands.extend(
                 "cluster",
@@ -123,7 +126,10 @@ public final class NetworkCli implements ResourceProvider {
         networks.add("list", () -> new ListCommand(NETWORK));
         networks.add("describe", () -> new DescribeCommand(NETWORK));
         networks.add("create", NetworkCommands.Create::new)
-                .example("Create a network with IPv4 addresses", "vt vms networks create backend --cidr4 10.9.0.0/24");
+                .example("Create a network with IPv4 addresses", "vt vms networks create backend --cidr4 10.9.0.0/24")
+                .example(
+                        "Bridge a network to VLAN 20 of the nodes' LAN",
+                        "vt vms networks create office --bridge br0 --vlan 20");
         networks.add("update", NetworkCommands.Update::new);
         networks.add("join", NetworkCommands.Join::new)
                 .example("Add the VM db to the network backend", "vt vms networks join backend db");

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt vms networks}: manages the private networks that standalone VMs can join. */
+/** {@code vt vms networks}: manages the networks that standalone VMs can join. */
 final class NetworkCommands {
     private static final String PATH = "/v1/networks";
 
@@ -51,10 +51,24 @@ final class NetworkCommands {
         @Option(
                 names = "--mtu",
                 paramLabel = "BYTES",
-                description = "MTU: 1280 to 1350, or up to 9000 with --span node")
+                description = "MTU: 1280 to 1350, or up to 9000 with --span node or --bridge")
         private @Nullable Integer mtu;
 
+        @Option(
+                names = "--bridge",
+                paramLabel = "INTERFACE",
+                description = "Connect the VMs to the LAN of this bridge or interface of the nodes, for example br0")
+        private @Nullable String bridge;
+
+        @Option(
+                names = "--vlan",
+                paramLabel = "ID",
+                description = "802.1Q VLAN of a bridged network: 1 to 4094, or 0 for none")
+        private @Nullable Integer vlan;
+
         private void add(Map<String, Object> body) {
+            put(body, "bridge", bridge);
+            put(body, "vlan", vlan);
             put(body, "cidr6", cidr6);
             put(body, "cidr4", cidr4);
             put(body, "span", span);

@@ -46,6 +46,7 @@ import dev.vt.control.compute.vm.scheduling.VmMoves;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.compute.vmdisk.DiskSpace;
+import dev.vt.control.compute.vmnetwork.LanRequirements;
 import dev.vt.control.compute.vmnetwork.NetworkFeature;
 import dev.vt.control.compute.workload.TaskCommands;
 import dev.vt.control.fleet.FleetDomain;
@@ -129,6 +130,7 @@ public final class ComputeDomain {
                 taskCommands,
                 volumes,
                 new PlacementVms(),
+                new LanRequirements(fleet.heartbeats),
                 deploys,
                 fleet.heartbeats,
                 fleet.conditions,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Subnet;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import dev.vt.runtime.host.NetworkNamespace;
 import java.util.ArrayList;
@@ -115,6 +116,39 @@ public final class TapGuard {
     }
 
     /**
+     * Guards a port of a bridged network. The guest may use any address of the LAN, but cannot act as its router, DHCP server or
+     * switch, which could disconnect the host. Nor can it use the LAN to bypass the isolation of the cluster's addresses.
+     *
+     * @param forwardTo the device that sends the accepted frames; null if the tap is a port of a bridge
+     * @throws CommandException if the rules could not be loaded; the VM must not start
+     */
+    public void guardLanPort(String tap, String mac, Subnet cluster, @Nullable String forwardTo) {
+        List<String> rules = link(mac, null);
+        rules.addAll(List.of(
+                "ether daddr 01:80:c2:00:00:00/44 " + SPOOFED,
+                "meta protocol arp arp saddr ether != " + mac + " " + SPOOFED,
+                "icmpv6 type { nd-router-advert, nd-redirect } " + SPOOFED,
+                "udp sport { 67, 547 } " + SPOOFED,
+                "ip6 saddr " + cluster.prefix() + " " + SPOOFED,
+                "ip6 daddr " + cluster.prefix() + " " + SPOOFED,
+                forwardTo == null ? "accept" : forwardRule(forwardTo)));
+        namespace.run(List.of("nft", "-f", "-"), text(tap, rules));
+    }
+
+    /**
+     * Sends every frame that arrives on one device out of another, past the host's network stack.
+     *
+     * @throws CommandException if the rules could not be loaded
+     */
+    public void forward(String from, String to) {
+        namespace.run(List.of("nft", "-f", "-"), text(from, List.of(forwardRule(to))));
+    }
+
+    private static String forwardRule(String device) {
+        return "fwd to \"" + device + "\"";
+    }
+
+    /**
      * Drops everything that reaches the host through this device.
      *
      * @throws CommandException if the rules could not be loaded
@@ -170,7 +204,7 @@ public final class TapGuard {
     }
 
     /** Returns the link-local address that the guest's kernel derives from the MAC address (RFC 4291 appendix A). */
-    static String linkLocal(String mac) {
+    public static String linkLocal(String mac) {
         byte[] bytes = HexFormat.ofDelimiter(":").parseHex(mac);
         return Ipv6Prefix.parse("fe80::%02x%02x:%02xff:fe%02x:%02x%02x"
                         .formatted(bytes[0] ^ 2, bytes[1], bytes[2], bytes[3], bytes[4], bytes[5]))

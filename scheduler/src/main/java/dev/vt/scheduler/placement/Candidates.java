@@ -179,6 +179,12 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                 }
             }
             if (vm != null) {
+                left = keepUnless(left, vm, Reasons.NETWORK_UNAVAILABLE);
+                if (left.isEmpty()) {
+                    return blocked(
+                            Reasons.NETWORK_UNAVAILABLE,
+                            "no candidate has the bridge or interface of the VM's bridged network");
+                }
                 left = keepUnless(left, vm, Reasons.POOL_UNAVAILABLE);
                 if (left.isEmpty()) {
                     return blocked(Reasons.POOL_UNAVAILABLE, "no candidate can store the VM's data disks");

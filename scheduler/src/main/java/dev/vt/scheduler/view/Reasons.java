@@ -19,6 +19,7 @@ public final class Reasons {
     public static final String VOLUME_MOVING = "volume_moving";
     public static final String VOLUME_IN_USE = "volume_in_use";
     public static final String POOL_UNAVAILABLE = "pool_unavailable";
+    public static final String NETWORK_UNAVAILABLE = "network_unavailable";
     public static final String MIGRATION_INCOMPATIBLE = "migration_incompatible";
     public static final String NO_NODE_MATCHES = "no_node_matches";
     public static final String POLICY_VIOLATED = "policy_violated";

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param driver null: any
  * @param architectures those of its image; empty: any
  * @param onlyNodeId the only node that may be chosen; null: any
- * @param excluded by node id, why the node cannot store the VM's data disks or receive it while it runs
+ * @param excluded by node id, why the node cannot connect the VM's networks, store its data disks or receive it while it runs
  */
 public record VmDemand(
         String id,

@@ -71,6 +71,7 @@ public final class PlacementFeature implements Feature {
             TaskCommands commands,
             VolumeLookup volumeLookup,
             VmLookup vmLookup,
+            VmPlacements.Networks vmNetworks,
             DeployLookup deployLookup,
             Heartbeats heartbeats,
             NodeConditions conditions,
@@ -91,7 +92,7 @@ public final class PlacementFeature implements Feature {
         this.scheduled = new ScheduledProcesses(state, processes);
         this.members = new EnvMembers(processes);
         SleepReports sleep = new SleepReports(state, heartbeats);
-        this.vms = new VmPlacements(state, snapshots, settings, vmLookup, memory);
+        this.vms = new VmPlacements(state, snapshots, settings, vmLookup, memory, vmNetworks);
         this.instancePlacements = new InstancePlacements(state, snapshots, settings, clock);
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);

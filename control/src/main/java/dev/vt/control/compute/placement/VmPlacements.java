@@ -12,6 +12,7 @@ import dev.vt.eventlog.apply.LogHead;
 import dev.vt.scheduler.placement.Explanation;
 import dev.vt.scheduler.placement.Placement;
 import dev.vt.scheduler.view.NodeView;
+import dev.vt.scheduler.view.PlacementRules.Exclusion;
 import dev.vt.scheduler.view.Reasons;
 import dev.vt.scheduler.view.Resident;
 import dev.vt.scheduler.view.Resources;
@@ -41,14 +42,27 @@ public final class VmPlacements {
     private final SchedulerSettings settings;
     private final VmLookup vms;
     private final MemoryGuard memory;
+    private final Networks networks;
 
     VmPlacements(
-            StateReader state, SnapshotReader snapshots, SchedulerSettings settings, VmLookup vms, MemoryGuard memory) {
+            StateReader state,
+            SnapshotReader snapshots,
+            SchedulerSettings settings,
+            VmLookup vms,
+            MemoryGuard memory,
+            Networks networks) {
         this.state = state;
         this.snapshots = snapshots;
         this.settings = settings;
         this.vms = vms;
         this.memory = memory;
+        this.networks = networks;
+    }
+
+    /** What the networks of VMs require of a node. */
+    public interface Networks {
+        /** Returns, by VM id and then by node id, why the node cannot connect the VM to its networks. */
+        Map<String, Map<String, String>> obstacles(Handle handle, List<String> nodeIds);
     }
 
     /**
@@ -89,6 +103,7 @@ public final class VmPlacements {
                     new VmPlanner(nodes, residents, settings.get(), settings.vmStrategy(), regions(handle, located)),
                     policies,
                     located,
+                    networks.obstacles(handle, nodes.stream().map(NodeView::id).toList()),
                     unmoved.orElse(null));
         });
     }
@@ -118,12 +133,19 @@ public final class VmPlacements {
         private final VmPlanner planner;
         private final Policies policies;
         private final Map<String, VmLookup.Located> vms;
+        private final Map<String, Map<String, String>> networkObstacles;
         private final @Nullable Precondition unmoved;
 
-        private View(VmPlanner planner, Policies policies, List<VmLookup.Located> vms, @Nullable Precondition unmoved) {
+        private View(
+                VmPlanner planner,
+                Policies policies,
+                List<VmLookup.Located> vms,
+                Map<String, Map<String, String>> networkObstacles,
+                @Nullable Precondition unmoved) {
             this.planner = planner;
             this.policies = policies;
             this.vms = vms.stream().collect(Collectors.toMap(VmLookup.Located::id, vm -> vm));
+            this.networkObstacles = networkObstacles;
             this.unmoved = unmoved;
         }
 
@@ -153,7 +175,15 @@ public final class VmPlacements {
                     wanted.driver(),
                     wanted.architectures(),
                     wanted.capabilities(),
-                    wanted.homeNodeId());
+                    wanted.homeNodeId(),
+                    withoutNetworks(wanted.vmId()));
+        }
+
+        /** Returns, by node id, the nodes that cannot connect the VM to its networks. */
+        public Map<String, Exclusion> withoutNetworks(String vmId) {
+            return networkObstacles.getOrDefault(vmId, Map.of()).entrySet().stream()
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, each -> new Exclusion(Reasons.NETWORK_UNAVAILABLE, each.getValue())));
         }
 
         public Placement place(Wanted wanted) {

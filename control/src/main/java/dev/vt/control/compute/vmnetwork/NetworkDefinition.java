@@ -1,5 +1,6 @@
 package dev.vt.control.compute.vmnetwork;
 
+import dev.vt.api.node.WorkloadSpec.Lan;
 import dev.vt.control.cluster.config.Ipv4Range;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.ErrorCode;
@@ -18,9 +19,17 @@ import org.jspecify.annotations.Nullable;
  * @param vni the VXLAN network identifier (RFC 7348); never reused
  * @param cidr4 null if its VMs have no IPv4 addresses
  * @param mtu the MTU of its interfaces, in bytes
+ * @param lan null for a private network
  */
 record NetworkDefinition(
-        String name, int vni, Ipv6Prefix cidr6, @Nullable Ipv4Range cidr4, int mtu, Span span, Gateway gateway) {
+        String name,
+        int vni,
+        Ipv6Prefix cidr6,
+        @Nullable Ipv4Range cidr4,
+        int mtu,
+        Span span,
+        Gateway gateway,
+        @Nullable Lan lan) {
     /**
      * The mesh's MTU less the encapsulation overhead: 40 bytes for IPv6, 8 for UDP, 8 for VXLAN and 14 for the Ethernet
      * header.
@@ -28,6 +37,11 @@ record NetworkDefinition(
     static final int MTU = 1420 - 70;
 
     static final int MIN_MTU = 1280;
+
+    static final int LAN_MTU = 1500;
+
+    /** The prefix of a bridged network: the LAN assigns all other addresses. */
+    static final Ipv6Prefix LINK_LOCAL = Ipv6Prefix.parse("fe80::/64");
 
     /** The extent of a network: which of its VMs can reach each other. */
     enum Span {
@@ -67,7 +81,7 @@ record NetworkDefinition(
 
     /** Creates a network that spans the cluster, with the default MTU. */
     NetworkDefinition(String name, int vni, Ipv6Prefix cidr6, @Nullable Ipv4Range cidr4) {
-        this(name, vni, cidr6, cidr4, MTU, Span.CLUSTER, Gateway.NONE);
+        this(name, vni, cidr6, cidr4, MTU, Span.CLUSTER, Gateway.NONE, null);
     }
 
     private static final int MAX_PREFIX_V6 = 120;
@@ -82,7 +96,7 @@ record NetworkDefinition(
             List.of(Ipv4Range.parse("172.16.0.0/16"), Ipv4Range.parse("192.168.0.0/16"));
 
     NetworkDefinition named(String other) {
-        return new NetworkDefinition(other, vni, cidr6, cidr4, mtu, span, gateway);
+        return new NetworkDefinition(other, vni, cidr6, cidr4, mtu, span, gateway, lan);
     }
 
     /** Returns a unique local prefix (RFC 4193) whose 40 random bits are derived from the network's id. */
@@ -97,6 +111,12 @@ record NetworkDefinition(
      * @param cluster the cluster's overlay prefix, which the network must not overlap
      */
     Optional<Problem> problem(Ipv6Prefix cluster) {
+        if (lan != null) {
+            return cidr4 == null && cidr6.equals(LINK_LOCAL) && span == Span.CLUSTER
+                    ? Optional.empty()
+                    : invalid(
+                            "a bridged network takes no cidr4, cidr6 or span: its VMs get their addresses from the LAN");
+        }
         if (mtu < MIN_MTU || mtu > span.maxMtu) {
             return invalid("mtu must be from " + MIN_MTU + " to " + span.maxMtu + " in a network that spans the "
                     + span.word());

@@ -2,6 +2,7 @@ package dev.vt.control.compute.vmnetwork;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.WorkloadSpec.Lan;
 import dev.vt.control.cluster.config.Ipv4Range;
 import dev.vt.control.compute.vmnetwork.NetworkDefinition.Gateway;
 import dev.vt.control.compute.vmnetwork.NetworkDefinition.Span;
@@ -42,6 +43,11 @@ sealed interface NetworkEvent {
         };
     }
 
+    /** Only the settings of a bridged network need version 2, so private networks work while older servers run. */
+    default int version() {
+        return payload().has("bridge") ? 2 : 1;
+    }
+
     default ObjectNode payload() {
         return switch (this) {
             case Created(NetworkDefinition network) -> json(network);
@@ -72,6 +78,9 @@ sealed interface NetworkEvent {
                 .put("mtu", network.mtu())
                 .put("span", network.span().word())
                 .put("gateway", network.gateway().word());
+        if (network.lan() instanceof Lan(String bridge, int vlan)) {
+            out.put("bridge", bridge).put("vlan", vlan);
+        }
         Ipv4Range cidr4 = network.cidr4();
         return cidr4 == null ? out : out.put("cidr4", cidr4.cidr());
     }
@@ -79,6 +88,7 @@ sealed interface NetworkEvent {
     /** The earliest events have no MTU, span or gateway; those networks span the cluster. */
     private static NetworkDefinition definition(JsonNode payload) {
         String cidr4 = text(payload, "cidr4");
+        String bridge = text(payload, "bridge");
         return new NetworkDefinition(
                 payload.path("name").asText(),
                 payload.path("vni").asInt(),
@@ -86,7 +96,8 @@ sealed interface NetworkEvent {
                 cidr4 == null ? null : Ipv4Range.parse(cidr4),
                 payload.path("mtu").asInt(NetworkDefinition.MTU),
                 Span.of(payload.path("span").asText(Span.CLUSTER.word())),
-                Gateway.of(payload.path("gateway").asText(Gateway.NONE.word())));
+                Gateway.of(payload.path("gateway").asText(Gateway.NONE.word())),
+                bridge == null ? null : new Lan(bridge, payload.path("vlan").asInt()));
     }
 
     static ObjectNode json(NetworkMember member) {

@@ -31,7 +31,9 @@ public final class NetworkFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(NetworkFeature.class, "network.events.json");
+        schemas.resource(NetworkFeature.class, "network.events.json")
+                .upcast(NetworkEvent.CREATED, 1, payload -> payload)
+                .upcast(NetworkEvent.UPDATED, 1, payload -> payload);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.vt.control.compute.vmnetwork;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.DataDisk;
+import dev.vt.api.node.WorkloadSpec.Lan;
 import dev.vt.control.cluster.config.Ipv4Range;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.Vms;
@@ -28,12 +29,14 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.filter.TapGuard;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP endpoints for VM networks and their members. */
@@ -45,7 +48,9 @@ final class NetworkHandlers {
             @Nullable String cidr4,
             @Nullable Long mtu,
             @Nullable String span,
-            @Nullable String gateway) {}
+            @Nullable String gateway,
+            @Nullable String bridge,
+            @Nullable Long vlan) {}
 
     /** The body of a join request. */
     record Join(
@@ -56,6 +61,8 @@ final class NetworkHandlers {
     private static final Set<String> SPANS = Set.of("node", "cluster");
     private static final Set<String> GATEWAYS = Set.of("none");
     private static final long MAX_MTU = 9000;
+    private static final long MAX_VLAN = 4094;
+    private static final Pattern INTERFACE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,14}");
 
     private static final String PATH = "/v1/networks";
     private static final String ITEM = PATH + "/{network_id}";
@@ -142,7 +149,9 @@ final class NetworkHandlers {
         Optional<Ipv4Range> cidr4 = parsed(checks, "/cidr4", body.cidr4(), Ipv4Range::parse);
         String span = Objects.requireNonNullElse(body.span(), Span.CLUSTER.word());
         String gateway = Objects.requireNonNullElse(body.gateway(), Gateway.NONE.word());
-        long mtu = Objects.requireNonNullElse(body.mtu(), (long) NetworkDefinition.MTU);
+        Lan lan = lan(checks, body);
+        long mtu = Objects.requireNonNullElse(
+                body.mtu(), (long) (lan == null ? NetworkDefinition.MTU : NetworkDefinition.LAN_MTU));
         checks.oneOf("/span", span, SPANS)
                 .oneOf("/gateway", gateway, GATEWAYS)
                 .between("/mtu", mtu, NetworkDefinition.MIN_MTU, MAX_MTU)
@@ -150,19 +159,32 @@ final class NetworkHandlers {
         NetworkDefinition network = new NetworkDefinition(
                 String.valueOf(body.name()),
                 vni,
-                cidr6.orElseGet(() -> NetworkDefinition.local(id)),
+                cidr6.orElseGet(() -> lan == null ? NetworkDefinition.local(id) : NetworkDefinition.LINK_LOCAL),
                 cidr4.orElse(null),
                 (int) mtu,
                 Span.of(span),
-                Gateway.of(gateway));
+                Gateway.of(gateway),
+                lan);
         network.problem(Ipv6Prefix.parse(clusterPrefix.get())).ifPresent(problem -> {
             throw new ProblemException(problem);
         });
         return network;
     }
 
+    private static @Nullable Lan lan(Checks checks, Create body) {
+        String bridge = body.bridge();
+        long vlan = Objects.requireNonNullElse(body.vlan(), 0L);
+        checks.that(
+                        bridge == null || INTERFACE.matcher(bridge).matches(),
+                        "/bridge",
+                        "must be the name of a bridge or interface of the nodes, for example br0")
+                .that(vlan == 0 || bridge != null, "/vlan", "needs a bridge")
+                .between("/vlan", vlan, 0, MAX_VLAN);
+        return bridge == null ? null : new Lan(bridge, (int) vlan);
+    }
+
     private Reply update(Call call) {
-        Patch patch = call.patch("name", "cidr6", "cidr4", "mtu", "span", "gateway");
+        Patch patch = call.patch("name", "cidr6", "cidr4", "mtu", "span", "gateway", "bridge", "vlan");
         return change(call, network -> new NetworkCommand.Update(changed(network, patch)), (draft, network) -> {
             String old = network.definition().name();
             String name = patch.requiredText("name", old);
@@ -177,13 +199,23 @@ final class NetworkHandlers {
     private NetworkDefinition changed(Network network, Patch patch) {
         NetworkDefinition old = network.definition();
         Ipv4Range cidr4 = old.cidr4();
+        Lan lan = old.lan();
+        String bridge = patch.text("bridge", lan == null ? null : lan.bridge());
+        new Checks()
+                .that(
+                        (bridge == null) == (lan == null),
+                        "/bridge",
+                        "cannot be added or removed; create another network")
+                .done();
         Create wanted = new Create(
                 patch.requiredText("name", old.name()),
                 patch.requiredText("cidr6", old.cidr6().toString()),
                 patch.text("cidr4", cidr4 == null ? null : cidr4.cidr()),
                 patch.number("mtu", old.mtu()),
                 patch.requiredText("span", old.span().word()),
-                patch.requiredText("gateway", old.gateway().word()));
+                patch.requiredText("gateway", old.gateway().word()),
+                bridge,
+                patch.number("vlan", lan == null ? 0 : lan.vlan()));
         return definition(wanted, network.row().id(), old.vni());
     }
 
@@ -224,27 +256,43 @@ final class NetworkHandlers {
                 parsed(checks, "/ipv4", body.ipv4(), Ipv4Range::parse).map(range -> Ipv4Range.text(range.first()));
         checks.done();
         String vmId = Objects.requireNonNull(body.vmId());
-        NetworkCommand wanted = new NetworkCommand.Join(vmId, ipv6.orElse(null), ipv4.orElse(null));
-        return change(call, found -> wanted, (draft, network) -> {
-            Vm vm = vms.find(vmId)
-                    .filter(found -> found.status() != VmStatus.DELETED)
-                    .orElseThrow(Refusals::notFound);
-            stopped(draft, vm);
-            if (networks.countOf(vmId) >= MAX_NETWORKS_PER_VM) {
-                draft.refuse(Problem.of(
-                        ErrorCode.INVALID_STATE, "a VM can join at most " + MAX_NETWORKS_PER_VM + " networks"));
-            }
-            List<Disk> disks = state.read(handle -> Disks.attached(handle, vmId));
-            if (!disks.isEmpty() && disks.getLast().slot() + 1 + networks.countOf(vmId) >= DataDisk.SLOTS) {
-                draft.refuse(Problem.of(
-                                ErrorCode.INVALID_STATE,
-                                "the VM has no free slot: data disks and joined networks share " + DataDisk.SLOTS)
-                        .withHint("vt vms disks detach " + disks.getLast().name()));
-            }
-            draft.require(new Precondition.Alive(vm.key()), ErrorCode.NOT_FOUND, "the VM was deleted")
-                    .change(Change.update(
-                            "network", network.row().id(), network.definition().name(), vm.name() + " joins"));
-        });
+        NetworkCommand.Join wanted = new NetworkCommand.Join(vmId, ipv6.orElse(null), ipv4.orElse(null));
+        return change(
+                call, found -> found.definition().lan() == null ? wanted : inLan(found, wanted), (draft, network) -> {
+                    Vm vm = vms.find(vmId)
+                            .filter(found -> found.status() != VmStatus.DELETED)
+                            .orElseThrow(Refusals::notFound);
+                    stopped(draft, vm);
+                    if (networks.countOf(vmId) >= MAX_NETWORKS_PER_VM) {
+                        draft.refuse(Problem.of(
+                                ErrorCode.INVALID_STATE, "a VM can join at most " + MAX_NETWORKS_PER_VM + " networks"));
+                    }
+                    List<Disk> disks = state.read(handle -> Disks.attached(handle, vmId));
+                    if (!disks.isEmpty() && disks.getLast().slot() + 1 + networks.countOf(vmId) >= DataDisk.SLOTS) {
+                        draft.refuse(Problem.of(
+                                        ErrorCode.INVALID_STATE,
+                                        "the VM has no free slot: data disks and joined networks share "
+                                                + DataDisk.SLOTS)
+                                .withHint(
+                                        "vt vms disks detach " + disks.getLast().name()));
+                    }
+                    draft.require(new Precondition.Alive(vm.key()), ErrorCode.NOT_FOUND, "the VM was deleted")
+                            .change(Change.update(
+                                    "network",
+                                    network.row().id(),
+                                    network.definition().name(),
+                                    vm.name() + " joins"));
+                });
+    }
+
+    private static NetworkCommand inLan(Network network, NetworkCommand.Join wanted) {
+        String mac = network.mac(wanted.vmId());
+        if (wanted.ipv6() != null || wanted.ipv4() != null) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.INVALID_ARGUMENT, "the LAN assigns the addresses in a bridged network")
+                    .withHint("join without an address, and reserve one for " + mac + " in the LAN's DHCP server"));
+        }
+        return new NetworkCommand.Join(wanted.vmId(), TapGuard.linkLocal(mac), null);
     }
 
     private Reply leave(Call call) {

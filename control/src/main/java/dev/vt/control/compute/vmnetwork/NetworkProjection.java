@@ -25,6 +25,8 @@ final class NetworkProjection implements Projection {
                     "mtu integer NOT NULL",
                     "span text COLLATE \"C\" NOT NULL",
                     "gateway text COLLATE \"C\" NOT NULL",
+                    "bridge text COLLATE \"C\"",
+                    "vlan integer",
                     "members text COLLATE \"C\" NOT NULL")
             .indexedBy("name");
 
@@ -35,7 +37,7 @@ final class NetworkProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -81,6 +83,8 @@ final class NetworkProjection implements Projection {
         row.put("mtu", network.mtu());
         row.put("span", network.span().word());
         row.put("gateway", network.gateway().word());
+        row.put("bridge", network.lan() == null ? null : network.lan().bridge());
+        row.put("vlan", network.lan() == null ? null : network.lan().vlan());
         return row;
     }
 

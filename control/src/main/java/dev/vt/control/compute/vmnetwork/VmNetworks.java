@@ -5,10 +5,7 @@ import dev.vt.api.node.NodeNetwork.Station;
 import dev.vt.api.node.WorkloadSpec.Joined;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.kernel.Digests;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,26 +31,28 @@ public final class VmNetworks {
                 out.computeIfAbsent(member.vmId(), vm -> new ArrayList<>())
                         .add(new Joined(
                                 network.row().id(),
-                                mac(network, member),
+                                network.mac(member.vmId()),
                                 definition.mtu(),
                                 member.ipv6() + "/" + definition.cidr6().length(),
                                 definition.cidr4() == null
                                         ? null
                                         : member.ipv4() + "/"
-                                                + definition.cidr4().length()));
+                                                + definition.cidr4().length(),
+                                definition.lan()));
             }
         }
         return out;
     }
 
     /**
-     * Returns the networks of a node's VMs, with their members on other nodes, sorted by id.
+     * Returns the private networks of a node's VMs, with their members on other nodes, sorted by id.
      *
      * @param nodes the overlay addresses of nodes, by node id
      */
     public static List<Segment> segments(Handle handle, String nodeId, Map<String, String> nodes) {
         List<Network> networks = live(handle).stream()
-                .filter(network -> !network.members().isEmpty())
+                .filter(network ->
+                        !network.members().isEmpty() && network.definition().lan() == null)
                 .toList();
         if (networks.isEmpty()) {
             return List.of();
@@ -90,21 +89,13 @@ public final class VmNetworks {
 
     private static Station station(Network network, NetworkMember member, String nodeAddress) {
         return new Station(
-                mac(network, member),
+                network.mac(member.vmId()),
                 nodeAddress,
                 Stream.concat(Stream.of(member.ipv6()), Stream.ofNullable(member.ipv4()))
                         .toList());
     }
 
-    /**
-     * Returns a locally administered unicast MAC address. It is deterministic, so all servers and nodes agree on it.
-     */
-    private static String mac(Network network, NetworkMember member) {
-        byte[] hash = Digests.sha256((network.row().id() + "/" + member.vmId()).getBytes(StandardCharsets.UTF_8));
-        return "02:" + HexFormat.ofDelimiter(":").formatHex(hash, 0, 5);
-    }
-
-    private static List<Network> live(Handle handle) {
+    static List<Network> live(Handle handle) {
         return handle.createQuery("SELECT * FROM networks WHERE deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> Network.of(row))
                 .list();

@@ -11,6 +11,9 @@
  * between
  * them. Deleting a VM removes it from its networks. {@code dev.vt.overlay.segment} implements the segments on nodes
  * (ADR 96).
+ *
+ * <p>A bridged network is a LAN of the hosts instead. Its members have only their link-local addresses here, and the LAN
+ * assigns the others ({@code dev.vt.overlay.lan}, ADR 229).
  */
 @NullMarked
 package dev.vt.control.compute.vmnetwork;

@@ -2,9 +2,12 @@ package dev.vt.control.compute.vmnetwork;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.api.node.WorkloadSpec.Lan;
 import dev.vt.control.cluster.config.Ipv4Range;
 import dev.vt.control.testing.EventGoldens;
 import dev.vt.control.testing.GoldenEvents;
+import dev.vt.eventlog.EventSchemas;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.overlay.address.Ipv6Prefix;
@@ -23,7 +26,21 @@ class NetworkDeciderTest {
     private static final NetworkDefinition LAN =
             new NetworkDefinition("lan", 7, Ipv6Prefix.parse("fd55:0:0:1::/64"), Ipv4Range.parse("10.9.0.0/29"));
     private static final NetworkDefinition ON_ONE_NODE = new NetworkDefinition(
-            "lan", 7, LAN.cidr6(), LAN.cidr4(), 9000, NetworkDefinition.Span.NODE, NetworkDefinition.Gateway.NONE);
+            "lan",
+            7,
+            LAN.cidr6(),
+            LAN.cidr4(),
+            9000,
+            NetworkDefinition.Span.NODE,
+            NetworkDefinition.Gateway.NONE,
+            null);
+
+    private static final GoldenEvents GOLDEN = new GoldenEvents(
+            "network",
+            EventSchemas.builder()
+                    .resource(NetworkFeature.class, "network.events.json")
+                    .upcast(NetworkEvent.CREATED, 1, old -> old)
+                    .upcast(NetworkEvent.UPDATED, 1, old -> old));
 
     private static NetworkState after(NetworkState state, NetworkCommand command) {
         return switch (NetworkDecider.decide(state, command)) {
@@ -64,10 +81,27 @@ class NetworkDeciderTest {
     }
 
     @Test
+    void onlyABridgedNetworkNeedsTheSecondEventVersion() {
+        NetworkDefinition office = new NetworkDefinition(
+                "office",
+                7,
+                NetworkDefinition.LINK_LOCAL,
+                null,
+                1500,
+                NetworkDefinition.Span.CLUSTER,
+                NetworkDefinition.Gateway.NONE,
+                new Lan("br0", 20));
+        for (NetworkEvent event : List.of(new NetworkEvent.Created(office), new NetworkEvent.Updated(office))) {
+            JsonNode golden = GOLDEN.read(event.type() + "@" + event.version());
+            assertThat(golden).isEqualTo(event.payload());
+            assertThat(NetworkEvent.parse(event.type(), golden)).isEqualTo(event);
+        }
+        assertThat(new NetworkEvent.Created(LAN).version()).isEqualTo(1);
+    }
+
+    @Test
     void theFirstNetworksSpanTheCluster() {
-        assertThat(NetworkEvent.parse(
-                        NetworkEvent.CREATED,
-                        new GoldenEvents(NetworkFeature.class, "network").read("network.created@1")))
+        assertThat(NetworkEvent.parse(NetworkEvent.CREATED, GOLDEN.read("network.created@1")))
                 .isEqualTo(new NetworkEvent.Created(LAN));
     }
 
@@ -87,7 +121,7 @@ class NetworkDeciderTest {
     @ParameterizedTest
     @CsvSource({"CLUSTER, 1350, true", "CLUSTER, 1351, false", "CLUSTER, 1279, false", "NODE, 9000, true"})
     void framesFitThroughTheMesh(NetworkDefinition.Span span, int mtu, boolean fits) {
-        assertThat(new NetworkDefinition("lan", 7, LAN.cidr6(), null, mtu, span, NetworkDefinition.Gateway.NONE)
+        assertThat(new NetworkDefinition("lan", 7, LAN.cidr6(), null, mtu, span, NetworkDefinition.Gateway.NONE, null)
                         .problem(Ipv6Prefix.parse("fd00:1:2::/48"))
                         .isEmpty())
                 .isEqualTo(fits);

@@ -8,10 +8,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.NodeNetwork.Segment;
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.WorkloadSpec.Joined;
+import dev.vt.api.node.WorkloadSpec.Lan;
 import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
+import dev.vt.overlay.lan.HostLinks;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -94,6 +96,61 @@ class NetworkHandlersTest {
                     "no node has it",
                     () -> segments(one).isEmpty() && segments(two).isEmpty());
         }
+    }
+
+    @Test
+    void aVmInABridgedNetworkWaitsForANodeWithTheBridge() {
+        server.images().put(IMAGE, "db");
+        try (TestNode without = TestNode.on(server, "worker-1");
+                TestNode with = TestNode.on(server, "worker-2")) {
+            assertThat(bridged("{'name':'office','vlan':20}").code()).isEqualTo("invalid_argument");
+            assertThat(bridged("{'name':'office','bridge':'br0 up'}").code()).isEqualTo("invalid_argument");
+            assertThat(bridged("{'name':'office','bridge':'br0','cidr4':'10.9.0.0/24'}")
+                            .code())
+                    .isEqualTo("invalid_argument");
+            String office =
+                    bridged("{'name':'office','bridge':'br0','vlan':20}").id();
+            String vm = vm("a");
+            String mac = join(office, vm).resource().at("/vms/0/mac").asText();
+            reportBridge(without, "br1");
+            server.operator().send("POST", "/v1/vms/" + vm + "/start", null);
+            await(
+                    "blocked",
+                    () -> server.operator()
+                            .get("/v1/vms/" + vm)
+                            .json()
+                            .path("reason_code")
+                            .asText()
+                            .equals("network_unavailable"));
+            await(
+                    "explained",
+                    () -> server.operator()
+                            .get("/v1/placement/explain/vms/" + vm)
+                            .json()
+                            .findValuesAsText("detail")
+                            .contains("network office: the node has no bridge or interface br0 (it has br1)"));
+
+            reportBridge(with, "br0");
+            await("running", () -> status(vm).equals("running"));
+            Joined nic = nic(with, vm);
+            assertThat(nic.lan()).isEqualTo(new Lan("br0", 20));
+            assertThat(nic.mac()).isEqualTo(mac);
+            assertThat(nic.mtu()).isEqualTo(1500);
+            assertThat(segments(with)).isEmpty();
+            TestReply refused = server.operator()
+                    .post("/v1/vms/" + vm + "/migrate", Json.object().put("node_id", without.id()));
+            assertThat(refused.json().toString()).contains("node_not_eligible", "no bridge or interface br0");
+        }
+    }
+
+    private TestReply bridged(String body) {
+        return server.operator().post("/v1/networks", (ObjectNode) Json.parse(body.replace('\'', '"')));
+    }
+
+    private static void reportBridge(TestNode node, String name) {
+        HostLinks links =
+                new HostLinks(List.of(new HostLinks.Link(name, true, 1500, true, false, null, null, 0)), true);
+        node.observes(Json.object().set(HostLinks.OBSERVED, Json.toTree(links)).toString());
     }
 
     private static Joined nic(TestNode node, String vm) {

@@ -120,6 +120,7 @@ public final class VmMoves {
                 .forEach((nodeId, problem) ->
                         excluded.put(nodeId, new Exclusion(Reasons.POOL_UNAVAILABLE, problem.detail())));
         excluded.remove(place.nodeId());
+        excluded.putAll(view.withoutNetworks(vm.id()));
         return new VmDemand(
                 vm.id(),
                 vm.name(),
