@@ -166,7 +166,9 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
         // This applies to the first server, a server restored from a backup, and one that takes over a shared database.
         if (servers.find(self.serverId()).isEmpty()) {
             events.add(joined());
-            if (!self.region().isEmpty()) {
+            // A restored cluster may be at an older level, which only a leader can raise.
+            if (!self.region().isEmpty()
+                    && cluster.map(Cluster::featureLevel).orElse(FeatureLevels.SUPPORTED) == FeatureLevels.SUPPORTED) {
                 events.add(Servers.region(self.serverId(), self.region()));
             }
         }

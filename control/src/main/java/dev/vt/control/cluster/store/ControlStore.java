@@ -115,7 +115,10 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
                 .mapToInt(event -> schemas.level(event.type(), event.version()))
                 .max()
                 .orElse(1);
-        if (needed > 1 && needed > featureLevel()) {
+        // A new cluster starts at the level of the server that creates it.
+        boolean founding =
+                batch.events().stream().anyMatch(event -> event.type().equals("cluster.created"));
+        if (needed > 1 && !founding && needed > featureLevel()) {
             throw new ProblemException(Problem.of(
                             ErrorCode.NOT_SUPPORTED,
                             "this operation requires feature level " + needed + ", which not all servers support yet")
