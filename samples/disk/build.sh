@@ -16,7 +16,7 @@ trap 'rm -rf --one-file-system "$work"' EXIT
 root=$work/root disk=$work/disk
 root_uuid=$(cat /proc/sys/kernel/random/uuid)
 
-packages=linux-image-cloud-amd64,systemd-sysv,dbus,udev,cloud-init,cloud-guest-utils,fdisk,e2fsprogs,netplan.io,systemd-resolved,libnss-resolve,iproute2,openssh-server,sudo,shim-signed,grub-efi-amd64-signed
+packages=linux-image-cloud-amd64,systemd-sysv,dbus,udev,cloud-init,cloud-guest-utils,fdisk,e2fsprogs,netplan.io,systemd-resolved,libnss-resolve,iproute2,openssh-server,qemu-guest-agent,sudo,shim-signed,grub-efi-amd64-signed
 # shellcheck disable=SC2016
 TMPDIR=$work mmdebstrap --quiet --mode=root --variant=minbase --include=$packages --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/doc/*' \
   --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \

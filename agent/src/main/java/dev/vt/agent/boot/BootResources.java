@@ -101,9 +101,9 @@ public record BootResources(
          * Returns a persistent boot disk, initialized from the disk contained in an image.
          *
          * @param image the image's root file system
-         * @throws BootException if the image contains no disk, or one larger than {@code bytes}
+         * @throws BootException if the image contains no disk that the firmware boots, or one larger than {@code bytes}
          */
-        default Path fromImage(String instanceId, long bytes, Path image) throws InterruptedException {
+        default Path fromImage(String instanceId, long bytes, Path image, String firmware) throws InterruptedException {
             throw new BootException("driver_start_failed", "spec_invalid", null);
         }
 

@@ -1,5 +1,6 @@
 package dev.vt.agent.exec;
 
+import java.io.InputStream;
 import dev.vt.agent.volume.SnapshotArchives;
 import dev.vt.api.proto.OpenExec;
 import java.io.BufferedOutputStream;
@@ -12,30 +13,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A session whose output is the tar archive of a volume snapshot. It exits with 0 only if the archive is complete. A
- * platform thread writes the archive, and the thread that calls {@link #run} enforces the time limit.
+ * A session whose output is a file that this node produces: the tar archive of a volume snapshot, or a converted disk. It
+ * exits with 0 only if the output is complete. A platform thread writes it, and the thread that calls {@link #run} enforces the time limit.
  */
 final class DownloadSession implements NodeSession {
     private static final Logger log = LoggerFactory.getLogger(DownloadSession.class);
     private static final int FRAME_BYTES = 32 << 10;
 
+    /** Writes the output of a session. */
+    @FunctionalInterface
+    interface Producer {
+        void write(InputStream input, OutputStream output) throws IOException, InterruptedException;
+    }
+
+    private final SessionInput input = new SessionInput();
     private final OpenExec request;
     private final ServerCall call;
     private final Thread writer;
     private volatile @Nullable String endReason;
 
-    DownloadSession(OpenExec request, SnapshotArchives archives, ServerCall call) {
+    DownloadSession(OpenExec request, Producer producer, ServerCall call) {
         this.request = request;
         this.call = call;
         this.writer = Thread.ofPlatform()
                 .daemon()
                 .name("download/" + request.getExecId())
-                .unstarted(() -> write(archives));
-    }
-
-    /** Returns whether the target of a session is a snapshot instead of an instance or a VM. */
-    static boolean handles(OpenExec request) {
-        return request.getInstanceId().startsWith("snap_");
+                .unstarted(() -> write(producer));
     }
 
     @Override
@@ -55,24 +58,26 @@ final class DownloadSession implements NodeSession {
 
     private void awaitDisconnect() {
         try {
-            while (call.read() != null) {
-                log.trace("download ignores input exec={}", request.getExecId());
+            for (byte[] frame = call.read(); frame != null; frame = call.read()) {
+                if (request.getStdin() && ExecFrames.isInput(frame)) {
+                    input.add(frame);
+                }
             }
-        } catch (IOException e) {
+        } catch (IOException | InterruptedException e) {
             log.debug("download call disconnected exec={}", request.getExecId(), e);
         }
         end("client_disconnect");
     }
 
-    private void write(SnapshotArchives archives) {
+    private void write(Producer producer) {
         String failure = "";
         try {
-            archives.write(
-                    request.getInstanceId(), request.getExecId(), new BufferedOutputStream(new Frames(), FRAME_BYTES));
+            producer.write(input, new BufferedOutputStream(new Frames(), FRAME_BYTES));
         } catch (IOException | InterruptedException | RuntimeException e) {
-            log.info("download failed exec={} snapshot={}", request.getExecId(), request.getInstanceId(), e);
+            log.info("download failed exec={} target={}", request.getExecId(), request.getInstanceId(), e);
             failure = e.getMessage() + "\n";
         }
+        input.close();
         String reason = endReason;
         // An interrupt from end() must not keep the exit frame from being sent.
         Thread.interrupted();

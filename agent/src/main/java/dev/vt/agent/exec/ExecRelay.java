@@ -1,5 +1,8 @@
 package dev.vt.agent.exec;
 
+import dev.vt.agent.pool.DiskConverter;
+import dev.vt.api.node.DiskConversion;
+import dev.vt.kernel.Json;
 import dev.vt.agent.actor.Timeline;
 import dev.vt.agent.volume.SnapshotArchives;
 import dev.vt.api.proto.NodePlaneGrpc.NodePlaneBlockingV2Stub;
@@ -20,12 +23,14 @@ public final class ExecRelay {
 
     private final Function<String, Optional<GuestChannel>> guests;
     private final SnapshotArchives archives;
+    private final DiskConverter converter;
     private final Timeline timeline;
     private final Map<String, NodeSession> sessions = new ConcurrentHashMap<>();
 
     /** @param guests looks up the channel of a running instance or VM by id */
-    public ExecRelay(Function<String, Optional<GuestChannel>> guests, SnapshotArchives archives, Timeline timeline) {
+    public ExecRelay(Function<String, Optional<GuestChannel>> guests, SnapshotArchives archives, DiskConverter converter, Timeline timeline) {
         this.archives = archives;
+        this.converter = converter;
         this.guests = guests;
         this.timeline = timeline;
     }
@@ -48,11 +53,7 @@ public final class ExecRelay {
 
     private void run(OpenExec request, ServerCall call) throws IOException {
         String id = request.getExecId();
-        NodeSession session = DownloadSession.handles(request)
-                ? new DownloadSession(request, archives, call)
-                : request.getPortsCount() > 0
-                        ? new ForwardSession(request, guests, call, timeline)
-                        : new CommandSession(request, guests.apply(request.getInstanceId()), call, timeline);
+        NodeSession session = session(request, call);
         if (sessions.size() >= MAX_SESSIONS || sessions.putIfAbsent(id, session) != null) {
             log.warn("exec refused exec={}", id);
             call.exit(ExecFrames.exit("killed"));
@@ -66,6 +67,27 @@ public final class ExecRelay {
             sessions.remove(id);
             log.debug("exec ended exec={}", id);
         }
+    }
+
+    private NodeSession session(OpenExec request, ServerCall call) {
+        String id = request.getExecId();
+        String target = request.getInstanceId();
+        if (target.startsWith("snap_")) {
+            return new DownloadSession(request, (_, output) -> archives.write(target, id, output), call);
+        }
+        if (target.equals(DiskConversion.TARGET)) {
+            return new DownloadSession(
+                    request,
+                    (input, output) -> converter.convert(
+                            id,
+                            Json.read(request.getArgvBytes(0).toByteArray(), DiskConversion.class),
+                            input,
+                            output),
+                    call);
+        }
+        return request.getPortsCount() > 0
+                ? new ForwardSession(request, guests, call, timeline)
+                : new CommandSession(request, guests.apply(target), call, timeline);
     }
 
     private void resume(OpenExec request, ServerCall call) throws IOException {

@@ -1,5 +1,6 @@
 package dev.vt.agent.node;
 
+import dev.vt.agent.pool.DiskConverter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.vt.agent.actor.Supervisor;
@@ -282,6 +283,7 @@ public final class Agent implements AutoCloseable {
                 this::execChannel,
                 new SnapshotArchives(
                         pools.byName(), tools, () -> KernelBundle.file(options.kernelBundle(), "vt-container")),
+                new DiskConverter(pools),
                 timeline);
         this.logQueries = new LogQueries(new LogReader(logs));
         this.observations = new ObservedState(

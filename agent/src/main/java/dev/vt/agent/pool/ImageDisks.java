@@ -1,5 +1,10 @@
 package dev.vt.agent.pool;
 
+import java.nio.file.Files;
+import dev.vt.images.disk.BootRecord;
+import dev.vt.images.disk.DiskException;
+import dev.vt.images.disk.DiskFormat;
+import dev.vt.images.disk.DiskHeader;
 import dev.vt.agent.pool.ToolSandbox.Result;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -16,30 +21,33 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Extracts the raw or qcow2 boot disk contained in an image (ADR 146). Images are untrusted, so squashfs-tools-ng and
+ * Extracts the boot disk contained in an image (ADR 146). Images are untrusted, so squashfs-tools-ng and
  * qemu-img run in a sandbox. Thread-safe.
  */
 public final class ImageDisks {
     private static final Duration LIST_LIMIT = Duration.ofMinutes(1);
-    private static final Duration COPY_LIMIT = Duration.ofMinutes(15);
+    private static final Duration COPY_LIMIT = Duration.ofHours(2);
     /** A line of {@code rdsquashfs -l}: mode, owner, length, name. */
     private static final Pattern PLAIN_FILE = Pattern.compile("-\\S+ +\\S+ +\\S+ (.+)");
+
+    /** VHDX allocates blocks of up to this size. Other metadata is less than a sixteenth of a disk. */
+    private static final long MAX_FIXED_OVERHEAD = 256L << 20;
 
     private static final int CHUNK = 1 << 16;
     private static final byte[] ZEROS = new byte[CHUNK];
 
     private final ToolSandbox sandbox = new ToolSandbox();
     private final Pool pool;
-    private final Qcow2 qcow2;
+    private final QemuImg qemuImg;
 
-    /** @param pool holds a qcow2 file while it is converted */
+    /** @param pool holds a file while it is converted */
     public ImageDisks(Pool pool) {
-        this(pool, new Qcow2("qemu-img"));
+        this(pool, new QemuImg("qemu-img"));
     }
 
-    ImageDisks(Pool pool, Qcow2 qcow2) {
+    ImageDisks(Pool pool, QemuImg qemuImg) {
         this.pool = pool;
-        this.qcow2 = qcow2;
+        this.qemuImg = qemuImg;
     }
 
     /**
@@ -48,22 +56,34 @@ public final class ImageDisks {
      * @param vmId the VM that owns the device
      * @param image a squashfs file
      * @param maxBytes the size of the device in bytes
+     * @param firmware {@code bios} or {@code uefi}
      * @return the size of the disk; if it exceeds the size of the device, the copy is incomplete
-     * @throws ToolException if {@code /disk} does not contain exactly one file, or that file is not a readable disk
+     * @throws ToolException if {@code /disk} does not contain exactly one readable file
+     * @throws DiskException if that file is not a disk that the firmware can boot
      * @throws PoolException if this node lacks the free space or a required program
      */
-    public long copy(String vmId, Path image, Path device, long maxBytes) throws InterruptedException {
+    public long copy(String vmId, Path image, Path device, long maxBytes, String firmware) throws InterruptedException {
         try {
             Process process = sandbox.program(image, COPY_LIMIT, List.of("rdsquashfs", "-c", file(image), "/dev/stdin"))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
-                return copy(vmId, process, device, maxBytes);
+                long bytes = copy(vmId, process, device, maxBytes);
+                if (bytes <= maxBytes) {
+                    BootRecord.of(head(device)).requireBootsWith(firmware);
+                }
+                return bytes;
             } finally {
                 process.destroyForcibly();
             }
         } catch (IOException e) {
             throw PoolException.failed("copy a disk out of an image", e);
+        }
+    }
+
+    static byte[] head(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(DiskHeader.BYTES);
         }
     }
 
@@ -84,19 +104,14 @@ public final class ImageDisks {
     private long copy(String vmId, Process process, Path device, long maxBytes)
             throws IOException, InterruptedException {
         try (InputStream bytes = new BufferedInputStream(process.getInputStream(), CHUNK)) {
-            bytes.mark(CHUNK);
-            byte[] begin = bytes.readNBytes(Qcow2.HEADER_BYTES);
+            bytes.mark(DiskHeader.BYTES);
+            DiskFormat format = DiskHeader.format(bytes.readNBytes(DiskHeader.BYTES));
             bytes.reset();
-            if (!Qcow2.hasMagic(begin)) {
+            if (format == DiskFormat.RAW) {
                 return copy(process, bytes, device, maxBytes);
             }
-            long unpacked = Qcow2.diskBytes(begin);
-            if (unpacked > maxBytes) {
-                return unpacked;
-            }
-            // qcow2 needs random access, so extract it first. The metadata of a full disk is less than a sixteenth of
-            // its size.
-            long room = maxBytes + maxBytes / 16 + (1 << 20);
+            // The other formats need random access, so extract the file first.
+            long room = maxBytes + maxBytes / 16 + MAX_FIXED_OVERHEAD;
             try (StagedDevice packed = pool.stage(vmId + "packed", room)) {
                 long length = copy(process, bytes, packed.path(), room);
                 if (length > room) {
@@ -105,7 +120,12 @@ public final class ImageDisks {
                 try (FileChannel file = FileChannel.open(packed.path(), StandardOpenOption.WRITE)) {
                     file.truncate(length);
                 }
-                qcow2.unpack(packed.path(), device);
+                QemuImg.Source source = new QemuImg.Source(packed.path(), format);
+                long unpacked = qemuImg.diskBytes(source);
+                if (unpacked <= maxBytes) {
+                    qemuImg.check(source);
+                    qemuImg.toRaw(source, device);
+                }
                 return unpacked;
             }
         }

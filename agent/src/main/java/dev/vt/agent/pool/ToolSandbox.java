@@ -1,5 +1,8 @@
 package dev.vt.agent.pool;
 
+import java.io.BufferedInputStream;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +24,9 @@ import java.util.concurrent.TimeUnit;
  * file as standard input and reopen it from there, so their user needs no access to its path. Thread-safe.
  */
 final class ToolSandbox {
+    /** The path at which a program finds the target of {@link #stream}. */
+    static final String TARGET = "/dev/fd/3";
+
     /** A dedicated uid below the range that VMs use. */
     private static final int UID = 64_099;
 
@@ -43,22 +49,28 @@ final class ToolSandbox {
      */
     Result run(Path device, Duration limit, List<String> program) throws InterruptedException {
         return runAsOwner(
-                List.of(device), program, limit, program(device, limit, program).redirectErrorStream(true));
+                List.of(device), program, limit, program(device, limit, program).redirectErrorStream(true), _ -> false);
     }
 
     /**
-     * Runs a program with one device as standard input and another as standard output, and waits for it. It may reopen
-     * both.
+     * Runs a program with one device as standard input and another, if any, as {@link #TARGET}, and waits for it. It may
+     * reopen both.
      *
+     * @param handled receives each line of output on another thread; the result omits those that it accepts
      * @throws ToolException if it could not be run or timed out
      */
-    Result run(Path source, Path target, Duration limit, List<String> program) throws InterruptedException {
+    Result stream(Path source, @Nullable Path target, Duration limit, List<String> program, Predicate<String> handled)
+            throws InterruptedException {
+        if (target == null) {
+            return runAsOwner(
+                    List.of(source), program, limit, program(source, limit, program).redirectErrorStream(true), handled);
+        }
+        // Java passes only three descriptors, so a shell moves the target away from standard output.
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" 3>&1 1>&2", "sh"));
+        command.addAll(program);
         // Appending is the only redirect that does not truncate the file.
-        return runAsOwner(
-                List.of(source, target),
-                program,
-                limit,
-                program(source, limit, program).redirectOutput(Redirect.appendTo(target.toFile())));
+        ProcessBuilder confined = program(source, limit, command).redirectOutput(Redirect.appendTo(target.toFile()));
+        return runAsOwner(List.of(source, target), program, limit, confined, handled);
     }
 
     /**
@@ -87,12 +99,12 @@ final class ToolSandbox {
         }
     }
 
-    private Result runAsOwner(List<Path> devices, List<String> program, Duration limit, ProcessBuilder confined)
+    private Result runAsOwner(List<Path> devices, List<String> program, Duration limit, ProcessBuilder confined, Predicate<String> handled)
             throws InterruptedException {
         try {
             try {
                 own(devices, UID);
-                return end(program, limit, confined);
+                return end(program, limit, confined, handled);
             } finally {
                 own(devices, 0);
             }
@@ -115,16 +127,16 @@ final class ToolSandbox {
      * @throws ToolException if it timed out
      */
     Result read(Path file, Duration limit, List<String> program) throws IOException, InterruptedException {
-        return end(program, limit, program(file, limit, program).redirectErrorStream(true));
+        return end(program, limit, program(file, limit, program).redirectErrorStream(true), _ -> false);
     }
 
-    private static Result end(List<String> program, Duration limit, ProcessBuilder confined)
+    private static Result end(List<String> program, Duration limit, ProcessBuilder confined, Predicate<String> handled)
             throws IOException, InterruptedException {
         Process process = confined.start();
         StringBuilder output = new StringBuilder();
         // A redirected stream reads as empty.
         InputStream merged = new SequenceInputStream(process.getInputStream(), process.getErrorStream());
-        Thread listener = Thread.ofVirtual().start(() -> read(merged, output));
+        Thread listener = Thread.ofVirtual().start(() -> read(merged, handled, output));
         try {
             if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
                 throw new ToolException(program.getFirst() + " did not finish in " + limit.toSeconds() + " s");
@@ -165,13 +177,19 @@ final class ToolSandbox {
         return confined;
     }
 
-    /** Drains the stream, so that the program never blocks on output. */
-    private static void read(InputStream stream, StringBuilder into) {
-        byte[] buffer = new byte[1024];
-        try (stream) {
-            for (int n = stream.read(buffer); n >= 0; n = stream.read(buffer)) {
-                if (into.length() < MAX_OUTPUT) {
-                    into.append(new String(buffer, 0, n, StandardCharsets.US_ASCII));
+    /** Drains the stream, so that the program never blocks on output. A carriage return also ends a line. */
+    private static void read(InputStream stream, Predicate<String> handled, StringBuilder into) {
+        try (InputStream in = new BufferedInputStream(stream)) {
+            StringBuilder line = new StringBuilder();
+            for (int next = 0; next >= 0; ) {
+                next = in.read();
+                if (next < 0 || next == '\n' || next == '\r') {
+                    if (!handled.test(line.toString()) && into.length() < MAX_OUTPUT) {
+                        into.append(line).append('\n');
+                    }
+                    line.setLength(0);
+                } else if (line.length() < MAX_OUTPUT) {
+                    line.append(next < 0x80 ? (char) next : '\ufffd');
                 }
             }
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.vt.agent.vm;
 
+import dev.vt.images.disk.DiskException;
 import dev.vt.agent.boot.BootException;
 import dev.vt.agent.boot.BootOutcome;
 import dev.vt.agent.boot.BootResources;
@@ -73,10 +74,10 @@ public final class VmDisks implements BootResources.Scratch {
     }
 
     @Override
-    public Path fromImage(String vmId, long bytes, Path image) throws InterruptedException {
+    public Path fromImage(String vmId, long bytes, Path image, String firmware) throws InterruptedException {
         return device(vmId, bytes, disk -> {
             try {
-                long needed = images.copy(vmId, image, disk, bytes);
+                long needed = images.copy(vmId, image, disk, bytes, firmware);
                 if (needed > bytes) {
                     throw refused(
                             "the image's disk needs " + mebibytes(needed) + "Mi, but the VM's disk has only "
@@ -84,6 +85,8 @@ public final class VmDisks implements BootResources.Scratch {
                                     + "Mi: stop the VM, enlarge its disk with 'vt vms update --disk', and start it",
                             null);
                 }
+            } catch (DiskException e) {
+                throw refused("cannot boot the image: " + e.getMessage() + "; for a new VM, " + e.fix(), e);
             } catch (ToolException e) {
                 throw refused(e.getMessage() + "; then create a VM from the new image", e);
             }

@@ -1,5 +1,7 @@
 package dev.vt.agent.pool;
 
+import dev.vt.images.disk.DiskException;
+import dev.vt.images.disk.DiskFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -56,19 +58,18 @@ class ImageDisksTest {
     void copiesTheOneDiskOfAnImageAndLeavesItsHoles() throws Exception {
         byte[] disk = disk();
         Path image = image(Map.of("my disk.img", disk));
-        assertThat(disks.copy(VM, image, device, ROOM)).isEqualTo(disk.length);
+        assertThat(disks.copy(VM, image, device, ROOM, "bios")).isEqualTo(disk.length);
         assertHolds(device, disk);
-        assertThat(disks.copy(VM, image, device, 1 << 20)).as("does not fit").isEqualTo(disk.length);
+        assertThat(disks.copy(VM, image, device, 1 << 20, "bios")).as("does not fit").isEqualTo(disk.length);
     }
 
     @Test
     void anImageWithoutOnePlainDiskHasNone() throws Exception {
         for (Map<String, byte[]> files : List.of(
                 Map.<String, byte[]>of(),
-                Map.of("a", new byte[1], "b", new byte[1]),
-                Map.of("disk.qcow2", new byte[] {'Q', 'F', 'I', (byte) 0xfb, 0, 0, 0, 3}))) {
+                Map.of("a", new byte[1], "b", new byte[1]))) {
             Path image = image(files);
-            assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM)).isInstanceOf(ToolException.class);
+            assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM, "bios")).isInstanceOf(ToolException.class);
         }
     }
 
@@ -85,10 +86,33 @@ class ImageDisksTest {
                 "-o extended_l2=on,lazy_refcounts=on")) {
             Path target = emptyDevice(Files.createTempDirectory(directory, "target"));
             Path image = image(Map.of("debian.qcow2", Files.readAllBytes(qcow2(disk, options))));
-            assertThat(disks.copy(VM, image, target, ROOM)).as(options).isEqualTo(disk.length);
+            assertThat(disks.copy(VM, image, target, ROOM, "bios")).as(options).isEqualTo(disk.length);
             assertHolds(target, disk);
             assertThat(Files.getAttribute(target, "unix:uid")).isEqualTo(Files.getAttribute(directory, "unix:uid"));
         }
+    }
+
+    @Test
+    void otherFormatsAreConvertedInsteadOfCopiedAsRaw() throws Exception {
+        byte[] disk = disk();
+        Path raw = Files.write(directory.resolve("raw"), disk);
+        for (String format : List.of("vmdk", "vhdx")) {
+            Path file = directory.resolve(format);
+            run("qemu-img", "convert", "-f", "raw", "-O", format, raw.toString(), file.toString());
+            Path target = emptyDevice(Files.createTempDirectory(directory, "target"));
+            disks.copy(VM, image(Map.of("disk", Files.readAllBytes(file))), target, ROOM, "bios");
+            assertHolds(target, disk);
+        }
+    }
+
+    @Test
+    void aDiskThatCannotBootIsRefused() throws Exception {
+        byte[] data = disk();
+        data[510] = 0;
+        assertRefused(data, "no bootable disk");
+        assertRefused(Files.readAllBytes(qcow2(data, "")), "no bootable disk");
+        Path image = image(Map.of("disk", disk()));
+        assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM, "uefi")).hasMessageContaining("no EFI partition");
     }
 
     /** Zero clusters hide the data below them, and an internal snapshot is not part of the disk. */
@@ -97,20 +121,20 @@ class ImageDisksTest {
         byte[] disk = disk();
         Path file = qcow2(disk, "");
         run("qemu-img", "snapshot", "-c", "before", file.toString());
-        run("qemu-io", "-f", "qcow2", "-c", "write -z 0 128k", "-c", "write -P 7 2M 64k", file.toString());
-        Arrays.fill(disk, 0, 128 << 10, (byte) 0);
+        run("qemu-io", "-f", "qcow2", "-c", "write -z 64k 128k", "-c", "write -P 7 2M 64k", file.toString());
+        Arrays.fill(disk, 64 << 10, 192 << 10, (byte) 0);
         Arrays.fill(disk, 2 << 20, (2 << 20) + (64 << 10), (byte) 7);
-        disks.copy(VM, image(Map.of("disk", Files.readAllBytes(file))), device, ROOM);
+        disks.copy(VM, image(Map.of("disk", Files.readAllBytes(file))), device, ROOM, "bios");
         assertHolds(device, disk);
     }
 
     @Test
     void aDiskInQcow2ThatIsLargerThanTheVmsIsNotUnpacked() throws Exception {
         byte[] file = Files.readAllBytes(qcow2(disk(), "-c"));
-        assertThat(disks.copy(VM, image(Map.of("disk", file)), device, (3 << 20) - 512))
+        assertThat(disks.copy(VM, image(Map.of("disk", file)), device, (3 << 20) - 512, "bios"))
                 .isEqualTo(3 << 20);
         ByteBuffer.wrap(file).putLong(24, -512);
-        assertThat(disks.copy(VM, image(Map.of("disk", file)), device, ROOM)).isGreaterThan(ROOM);
+        assertRefused(file, "damaged");
         assertHolds(device, new byte[0]);
     }
 
@@ -132,9 +156,8 @@ class ImageDisksTest {
             assertThat(Files.readString(unguarded, StandardCharsets.ISO_8859_1)).startsWith(SECRET);
 
             Path image = image(Map.of("disk", Files.readAllBytes(file)));
-            assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM))
-                    .isInstanceOf(ToolException.class)
-                    .hasMessageContaining("make it one file");
+            assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM, "bios"))
+                    .isInstanceOfSatisfying(DiskException.class, e -> assertThat(e.fix()).contains("make it one file"));
             assertHolds(device, new byte[0]);
         }
     }
@@ -146,7 +169,7 @@ class ImageDisksTest {
         Files.writeString(secret, SECRET.repeat(1000));
         Path file = directory.resolve("thief.qcow2");
         run("qemu-img", "create", "-q", "-f", "qcow2", "-b", secret.toString(), "-F", "raw", file.toString(), "64k");
-        new Qcow2("qemu-img").unpack(file, device);
+        new QemuImg("qemu-img").toRaw(new QemuImg.Source(file, DiskFormat.QCOW2), device);
         assertHolds(device, new byte[0]);
     }
 
@@ -173,9 +196,9 @@ class ImageDisksTest {
 
     @Test
     void aNodeWithoutTheProgramSaysWhatToInstall() throws Exception {
-        ImageDisks without = new ImageDisks(pool, new Qcow2("qemu-img-that-is-not-here"));
+        ImageDisks without = new ImageDisks(pool, new QemuImg("qemu-img-that-is-not-here"));
         Path image = image(Map.of("disk", Files.readAllBytes(qcow2(disk(), "-c"))));
-        assertThatThrownBy(() -> without.copy(VM, image, device, ROOM))
+        assertThatThrownBy(() -> without.copy(VM, image, device, ROOM, "bios"))
                 .isInstanceOf(PoolException.class)
                 .hasMessageContaining("install the package qemu-utils");
     }
@@ -189,7 +212,7 @@ class ImageDisksTest {
             Path full = emptyDevice(small);
             for (byte[] file : List.of(disk, Files.readAllBytes(qcow2(disk, "-c")))) {
                 Path image = image(Map.of("disk", file));
-                assertThatThrownBy(() -> disks.copy(VM, image, full, ROOM))
+                assertThatThrownBy(() -> disks.copy(VM, image, full, ROOM, "bios"))
                         .isInstanceOfSatisfying(
                                 PoolException.class,
                                 e -> assertThat(e.problem()).isEqualTo(Problem.POOL_LOW_SPACE));
@@ -201,8 +224,8 @@ class ImageDisksTest {
 
     private void assertRefused(byte[] file, String why) throws Exception {
         Path image = image(Map.of("disk", file));
-        assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM))
-                .isInstanceOf(ToolException.class)
+        assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM, "bios"))
+                .isInstanceOf(DiskException.class)
                 .hasMessageContaining(why);
     }
 
@@ -224,11 +247,14 @@ class ImageDisksTest {
         assertThat(taken).isLessThanOrEqualTo(disk.length == 0 ? 0 : (2 << 20) + 65536);
     }
 
-    /** Returns 3 MiB of data in which the second MiB is zero. */
+    /** Returns a boot sector without partitions, and 3 MiB in all, in which the second MiB is zero. */
     private static byte[] disk() {
         byte[] disk = new byte[3 << 20];
         new Random(1).nextBytes(disk);
         Arrays.fill(disk, 1 << 20, 2 << 20, (byte) 0);
+        disk[510] = 0x55;
+        disk[511] = (byte) 0xaa;
+        Arrays.fill(disk, 446, 510, (byte) 0);
         return disk;
     }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the headers of an untrusted tar stream: ustar, GNU long names and pax extended headers. Malformed input is
- * rejected as {@code layer_invalid}. Contents are skipped and their offsets recorded.
+ * rejected as {@code layer_invalid}. Unread contents are skipped and their offsets recorded.
  */
 public final class TarReader {
     static final int BLOCK = 512;
@@ -71,6 +71,32 @@ public final class TarReader {
             }
         }
         return null;
+    }
+
+    /** Returns the content of the file that {@link #next} has just returned. Reading it is optional. */
+    public InputStream content(TarEntry file) {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+            }
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                long left = file.offset() + file.size() - position;
+                if (left <= 0) {
+                    return -1;
+                }
+                int n = in.read(buffer, offset, (int) Math.min(length, left));
+                if (n < 0) {
+                    throw invalid("the tar stream ends in an entry");
+                }
+                position += n;
+                skipBeforeNext -= n;
+                return n;
+            }
+        };
     }
 
     private TarEntry entry(char typeFlag, long headerSize, Extended extended) {

@@ -1,0 +1,42 @@
+package dev.vt.images.disk;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.images.Descriptor;
+import dev.vt.images.MediaTypes;
+import dev.vt.images.OciDigest;
+import dev.vt.images.Platform;
+import dev.vt.images.layer.TarEntry;
+import dev.vt.images.layer.TarWriter;
+import dev.vt.kernel.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+
+/** The parts of an OCI image whose only file is a disk or an ISO image in {@code /disk}. The layer is not compressed. */
+public final class DiskImage {
+    private DiskImage() {}
+
+    /** @param content exactly {@code bytes} long */
+    public static void writeLayer(String fileName, long bytes, InputStream content, OutputStream layer)
+            throws IOException {
+        TarWriter tar = new TarWriter(layer);
+        tar.write(TarEntry.directory("disk/", 0755), null);
+        tar.write(TarEntry.file("disk/" + fileName, 0444, bytes), content);
+        tar.finish();
+    }
+
+    public static byte[] config(OciDigest layer) {
+        ObjectNode config = Json.object()
+                .put("architecture", Platform.LINUX_AMD64.arch())
+                .put("os", Platform.LINUX_AMD64.os());
+        config.putObject("rootfs").put("type", "layers").putArray("diff_ids").add(layer.toString());
+        return Json.bytes(config);
+    }
+
+    public static byte[] manifest(byte[] config, OciDigest layer, long layerBytes) {
+        ObjectNode manifest = Json.object().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_MANIFEST);
+        manifest.set("config", new Descriptor(MediaTypes.OCI_CONFIG, OciDigest.of(config), config.length).toJson());
+        manifest.putArray("layers").add(new Descriptor(MediaTypes.OCI_LAYER, layer, layerBytes).toJson());
+        return Json.bytes(manifest);
+    }
+}
