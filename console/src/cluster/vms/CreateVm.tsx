@@ -1,13 +1,14 @@
 import { useLocation } from 'wouter-preact';
-import { invalidField, send, useGet, useList, type Schema } from '../../api';
+import { invalidField, send, useGet, useList, type Body, type Schema } from '../../api';
 import { Action, lines } from '../../ui';
 import { choiceField, nameOf, useAvailableNodes } from '../choices';
 import { clusterHref } from '../hrefs';
 import { checkPairs, labelsField, labelWords, parsePairs } from '../labels';
+import { useDiskImport, type Imported } from './diskImport';
 import { haField, haFlags, parseHa } from './ha';
 import { usePlacementFields } from './placementFields';
 import { parseSchedule, scheduleFields, scheduleFlags } from './schedule';
-import { parseSize, sizeFields, sizeFlags } from './size';
+import { parseSize, sizeFields, sizeFlags, sizeText } from './size';
 
 const FIRMWARES = ['bios', 'uefi'] as const;
 
@@ -40,25 +41,49 @@ const MORE_OPTIONS = [
 
 const IMAGE_ERRORS = ['image_not_found', 'image_unsupported', 'registry_unavailable'];
 
-const diskImage = (values: { template_id: string; firmware: string }) => !values.template_id && values.firmware !== '';
-
 function publicKeys(text: string): string[] {
   if (text.includes('PRIVATE KEY')) throw invalidField('/ssh_keys', 'this is a private key; paste the .pub file');
   return lines(text);
 }
 
-/** Creates a VM from an image or a template. With `template`, it is the action of that template's row. */
-export function CreateVm({ template: fixed }: { template?: Schema<'Template'> }) {
+/** Completes a request with an imported disk and its defaults. */
+function withDisk(body: Body<'post', '/v1/vms'>, disk: Imported): Body<'post', '/v1/vms'> {
+  const {
+    cpu_millis = disk.cpu_millis,
+    memory_bytes = disk.memory_bytes,
+    disk_bytes = disk.disk_bytes,
+  } = body.resources ?? {};
+  if (disk_bytes && disk.disk_bytes && disk_bytes < disk.disk_bytes) {
+    throw invalidField('/resources/disk_bytes', `must be at least ${sizeText(disk.disk_bytes)}`);
+  }
+  const firmware = body.firmware ?? FIRMWARES.find((each) => each === disk.firmware);
+  return { ...body, image: disk.image, firmware, resources: { cpu_millis, memory_bytes, disk_bytes } };
+}
+
+/** Creates a VM from an image or a template. With `template`, it is the action of that template's row; with `importing`, the image comes from a disk file. */
+export function CreateVm({
+  template: fixed,
+  importing = false,
+}: {
+  template?: Schema<'Template'>;
+  importing?: boolean;
+}) {
   const [, navigate] = useLocation();
   const templates = (useList('/v1/templates', {}).data ?? []).filter(({ status }) => status === 'available');
   const drivers = useGet('/v1/capabilities', {}, { poll: false }).data?.drivers ?? [];
   const nodes = useAvailableNodes();
   const placementFields = usePlacementFields();
+  const disk = useDiskImport('disk');
+  const diskImage = (values: { template_id: string; firmware: string }) =>
+    importing || (!values.template_id && values.firmware !== '');
   return (
     <Action
-      label="Create VM"
-      variant={fixed ? undefined : 'primary'}
-      icon={fixed ? undefined : 'plus'}
+      label={importing ? 'Import VM' : 'Create VM'}
+      description={importing && 'From a raw, qcow2, VMDK, VHDX, VHD, VDI or OVA file, which supplies the defaults.'}
+      wide={importing}
+      aside={importing ? () => disk.input : undefined}
+      variant={fixed || importing ? undefined : 'primary'}
+      icon={fixed || importing ? undefined : 'plus'}
       small={fixed !== undefined}
       disabled={fixed && fixed.status !== 'available' && 'The template is not available'}
       fields={{
@@ -66,7 +91,7 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
         template_id: {
           label: 'Source',
           type: 'select',
-          hidden: templates.length === 0,
+          hidden: templates.length === 0 || importing,
           hint: 'A template also supplies the size and the command, unless you set them.',
           initial: fixed?.id,
           options: [
@@ -80,8 +105,9 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
           mono: true,
           placeholder: 'registry.example.com/db:17',
           codes: IMAGE_ERRORS,
+          hidden: importing,
         },
-        ...sizeFields(),
+        ...sizeFields(undefined, { placeholders: !importing }),
         start: { label: 'Start the VM', type: 'checkbox', initial: true },
         more: { label: 'Show more options', type: 'checkbox' },
         node_id: {
@@ -91,15 +117,15 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
         ...placementFields,
         ha: haField(),
         ...scheduleFields(),
-        command: COMMAND_FIELD,
+        command: { ...COMMAND_FIELD, hidden: importing },
         firmware: {
           label: 'Boot',
           type: 'select',
           options: [
-            { value: '', label: 'The image is a root file system' },
+            { value: '', label: importing ? 'Detect the firmware' : 'The image is a root file system' },
             ...FIRMWARES.map((value) => ({
               value,
-              label: `The image holds a disk; boot it with ${value.toUpperCase()}`,
+              label: importing ? value.toUpperCase() : `The image holds a disk; boot it with ${value.toUpperCase()}`,
             })),
           ],
         },
@@ -126,11 +152,16 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
         'vms',
         'create',
         values.name || 'NAME',
-        values.template_id
-          ? ['--template', nameOf(templates, values.template_id)]
-          : ['--image', values.image || 'IMAGE'],
+        importing
+          ? ['--import', disk.words]
+          : values.template_id
+            ? ['--template', nameOf(templates, values.template_id)]
+            : ['--image', values.image || 'IMAGE'],
         sizeFlags(values),
-        diskImage(values) && ['--firmware', values.firmware, values.ssh_keys && ['--ssh-key', 'keys.pub']],
+        diskImage(values) && [
+          values.firmware && ['--firmware', values.firmware],
+          values.ssh_keys && ['--ssh-key', 'keys.pub'],
+        ],
         values.driver && ['--driver', values.driver],
         values.nested_virtualization && '--nested',
         labelWords(parsePairs(values.labels)).map((label) => ['--label', label]),
@@ -143,7 +174,7 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
         values.start && '--start',
         values.command.trim() && ['--', lines(values.command)],
       ]}
-      run={(values, key) => {
+      run={async (values, key) => {
         checkPairs('/labels', values.labels);
         const body = {
           name: values.name,
@@ -165,7 +196,7 @@ export function CreateVm({ template: fixed }: { template?: Schema<'Template'> })
           protected: values.protected,
           start: values.start,
         };
-        return send('post', '/v1/vms', {}, { body, key });
+        return send('post', '/v1/vms', {}, { body: importing ? withDisk(body, await disk.run()) : body, key });
       }}
       onDone={({ resource }, { name }) => navigate(clusterHref('vms', resource?.name ?? name))}
     />

@@ -1,5 +1,6 @@
 import { send, useList } from '../../api';
 import { Action, Empty, formatBytes, Section, shortId, Status, Table, Time } from '../../ui';
+import { ExportVm } from './ExportVm';
 import { obstacle, type Vm } from './lifecycle';
 import { CloneVm } from './VmActions';
 
@@ -44,6 +45,7 @@ export function Snapshots({ vm }: { vm: Vm }) {
                       run={(_, key) => send('post', '/v1/vms/{vm_id}/revert', path, { body: { snapshot_id: id }, key })}
                     />
                     <CloneVm vm={vm} snapshotId={id} />
+                    <ExportVm vm={vm} snapshotId={id} />
                   </>
                 )}
                 <Action

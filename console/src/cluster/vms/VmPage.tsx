@@ -22,6 +22,7 @@ import { VmDisks } from '../storage/Disks';
 import { BackupsOfVm } from '../storage/VmBackups';
 import { Availability } from './Availability';
 import { CreateTemplate } from './CreateTemplate';
+import { ExportVm } from './ExportVm';
 import type { Vm } from './lifecycle';
 import { CancelOperation, Operations } from './Operations';
 import { PowerActions } from './PowerActions';
@@ -105,6 +106,7 @@ function Overview({ vm }: { vm: Vm }) {
             <EditVm vm={vm} />
             <ResizeVm vm={vm} />
             <CloneVm vm={vm} />
+            <ExportVm vm={vm} />
             <MigrateVm vm={vm} />
             <CreateTemplate vms={[vm]} />
             <DeleteVm vm={vm} />

@@ -21,25 +21,25 @@ export function describeSize({ cpu_millis, memory_bytes, disk_bytes }: Resources
   return `${cpu_millis / 1000} CPU · ${formatBytes(memory_bytes)} · ${formatBytes(disk_bytes)} disk`;
 }
 
-export function sizeFields(current?: Resources) {
+export function sizeFields(current?: Resources, { placeholders = !current } = {}) {
   return {
     cpu: {
       label: 'CPU cores',
       path: '/resources/cpu_millis',
-      placeholder: current ? undefined : '1',
+      placeholder: placeholders ? '1' : undefined,
       initial: current && String(current.cpu_millis / 1000),
     },
     memory: {
       label: 'Memory',
       path: '/resources/memory_bytes',
-      placeholder: current ? undefined : '512Mi',
+      placeholder: placeholders ? '512Mi' : undefined,
       initial: current && sizeText(current.memory_bytes),
     },
     disk: {
       label: 'Disk',
       path: '/resources/disk_bytes',
       hint: 'The disk can grow later, but not shrink.',
-      placeholder: current ? undefined : '4Gi',
+      placeholder: placeholders ? '4Gi' : undefined,
       initial: current && sizeText(current.disk_bytes),
     },
   };

@@ -110,6 +110,25 @@ final class VmGoldens extends GoldenCases {
                                 Fixtures.vm("scheduling"),
                                 new String[] {change("create", "vm", "db", "", false)},
                                 "vm=" + VM)));
+        String transfer =
+                "{\"id\":\"imp_1\",\"kind\":\"disk\",\"file_name\":\"shop.ova\",\"received_bytes\":0,\"percent\":0,";
+        both(
+                "vms-create-import-refused",
+                "vms create shop --import https://example.com/shop.ova",
+                api -> api.on("GET /v1/vms", "{\"items\":[],\"next_cursor\":null}")
+                        .on("POST /v1/disk-imports", transfer + "\"status\":\"receiving\"}")
+                        .on(
+                                "GET /v1/disk-imports/imp_1",
+                                transfer + "\"status\":\"failed\",\"failure\":{\"reason\":\"disk_refused\","
+                                        + "\"detail\":\"the file is empty\",\"hint\":\"download it again\"}}"));
+        String export = "{\"id\":\"exp_1\",\"vm_id\":\"" + VM + "\",\"status\":\"ready\",\"file_name\":\"db.qcow2\","
+                + "\"percent\":0,\"size_bytes\":2,\"sha256\":\"" + "0".repeat(64) + "\"}";
+        both(
+                "vms-export-damaged",
+                "vms export db --snapshot snap_01k9ejze95es8r65rzyjka7952",
+                one.andThen(api -> api.on("POST " + item + "/exports", export)
+                        .on("GET /v1/disk-exports/exp_1/file", "{}")
+                        .on("DELETE /v1/disk-exports/exp_1", export)));
         both("vms-create-misuse", "vms create db --image registry.example.com/db:17 --memory 2048");
         both(
                 "vms-update",

@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Limits on the resources that one image may consume on a node.
  *
- * @param compressedBytes total size of the layers as stored, known from the manifest
+ * @param compressedBytes total size of the layers as stored, known from the manifest; does not apply to a single uncompressed layer
  * @param uncompressedBytes total size of the layers' tar streams
  * @param layers number of layers in one manifest
  * @param entries number of tar headers in all layers

@@ -39,15 +39,18 @@ public record ImageManifest(String mediaType, Descriptor config, List<Descriptor
                     ImageFailure.TOO_MANY_LAYERS, "the image has more than " + limits.layers() + " layers");
         }
         List<Descriptor> layers = new ArrayList<>();
+        // A single uncompressed layer, as that of an imported disk, needs no second copy on the node.
+        boolean plain = document.path("layers").size() == 1
+                && document.at("/layers/0/mediaType").asText("").equals(MediaTypes.OCI_LAYER);
+        long limit = plain ? limits.uncompressedBytes() : limits.compressedBytes();
         long total = 0;
         for (JsonNode node : document.path("layers")) {
             MediaTypes.layerCompression(node.path("mediaType").asText(""));
             Descriptor layer = Descriptor.parse(node);
             layers.add(layer);
-            if (layer.size() > limits.compressedBytes() - total) {
+            if (layer.size() > limit - total) {
                 throw new ImageException(
-                        ImageFailure.TOO_LARGE_COMPRESSED,
-                        "the layers are larger than " + limits.compressedBytes() + " bytes");
+                        ImageFailure.TOO_LARGE_COMPRESSED, "the layers are larger than " + limit + " bytes");
             }
             total += layer.size();
         }

@@ -71,7 +71,12 @@ public final class VmProvisioner {
     VmSpec withFirmware(RootFilesystem image) throws InterruptedException {
         String id = spec.instanceId();
         takeMemory();
-        Path disk = host.scratch().fromImage(id, spec.resources().scratchBytes(), image.path(), firmware().orElseThrow().name().toLowerCase(Locale.ROOT));
+        Path disk = host.scratch()
+                .fromImage(
+                        id,
+                        spec.resources().scratchBytes(),
+                        image.path(),
+                        firmware().orElseThrow().name().toLowerCase(Locale.ROOT));
         List<VmSpec.Nic> nics = openNics();
         Path cloudInit = host.scratch().withFiles(id, CloudInit.LABEL, CloudInit.files(spec, nics));
         List<VmSpec.Disk> disks = new ArrayList<>(

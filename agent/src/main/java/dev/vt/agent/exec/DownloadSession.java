@@ -1,10 +1,9 @@
 package dev.vt.agent.exec;
 
-import java.io.InputStream;
-import dev.vt.agent.volume.SnapshotArchives;
 import dev.vt.api.proto.OpenExec;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.vt.agent.exec;
 
-import dev.vt.agent.pool.DiskConverter;
-import dev.vt.api.node.DiskConversion;
-import dev.vt.kernel.Json;
 import dev.vt.agent.actor.Timeline;
+import dev.vt.agent.pool.DiskConverter;
 import dev.vt.agent.volume.SnapshotArchives;
+import dev.vt.api.node.DiskConversion;
 import dev.vt.api.proto.NodePlaneGrpc.NodePlaneBlockingV2Stub;
 import dev.vt.api.proto.OpenExec;
+import dev.vt.kernel.Json;
 import dev.vt.runtime.channel.GuestChannel;
 import java.io.IOException;
 import java.util.Map;
@@ -28,7 +28,11 @@ public final class ExecRelay {
     private final Map<String, NodeSession> sessions = new ConcurrentHashMap<>();
 
     /** @param guests looks up the channel of a running instance or VM by id */
-    public ExecRelay(Function<String, Optional<GuestChannel>> guests, SnapshotArchives archives, DiskConverter converter, Timeline timeline) {
+    public ExecRelay(
+            Function<String, Optional<GuestChannel>> guests,
+            SnapshotArchives archives,
+            DiskConverter converter,
+            Timeline timeline) {
         this.archives = archives;
         this.converter = converter;
         this.guests = guests;
@@ -79,10 +83,7 @@ public final class ExecRelay {
             return new DownloadSession(
                     request,
                     (input, output) -> converter.convert(
-                            id,
-                            Json.read(request.getArgvBytes(0).toByteArray(), DiskConversion.class),
-                            input,
-                            output),
+                            id, Json.read(request.getArgvBytes(0).toByteArray(), DiskConversion.class), input, output),
                     call);
         }
         return request.getPortsCount() > 0

@@ -1,6 +1,5 @@
 package dev.vt.agent.node;
 
-import dev.vt.agent.pool.DiskConverter;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.vt.agent.actor.Supervisor;
@@ -38,6 +37,7 @@ import dev.vt.agent.network.OverlayKeys;
 import dev.vt.agent.network.TapNetwork;
 import dev.vt.agent.plan.NodeConditions;
 import dev.vt.agent.plan.PlanApplier;
+import dev.vt.agent.pool.DiskConverter;
 import dev.vt.agent.pool.FileSystemTools;
 import dev.vt.agent.pool.Pools;
 import dev.vt.agent.secret.SecretVersions;

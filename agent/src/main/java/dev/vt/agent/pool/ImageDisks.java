@@ -1,17 +1,17 @@
 package dev.vt.agent.pool;
 
-import java.nio.file.Files;
+import dev.vt.agent.pool.ToolSandbox.Result;
 import dev.vt.images.disk.BootRecord;
 import dev.vt.images.disk.DiskException;
 import dev.vt.images.disk.DiskFormat;
 import dev.vt.images.disk.DiskHeader;
-import dev.vt.agent.pool.ToolSandbox.Result;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;

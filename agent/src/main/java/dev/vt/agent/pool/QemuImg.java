@@ -82,7 +82,8 @@ final class QemuImg {
         }
         JsonNode info;
         try {
-            info = Json.parse(result.output().substring(Math.max(0, result.output().indexOf('{'))));
+            info = Json.parse(
+                    result.output().substring(Math.max(0, result.output().indexOf('{'))));
         } catch (IllegalArgumentException e) {
             throw new DiskException(
                     "the " + source.format().label() + " disk has too many internal snapshots or bitmaps",

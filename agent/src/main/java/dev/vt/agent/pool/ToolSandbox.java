@@ -1,15 +1,12 @@
 package dev.vt.agent.pool;
 
 import java.io.BufferedInputStream;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -17,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs programs that parse untrusted data from a guest or an image. They run as an unprivileged user without
@@ -63,7 +62,11 @@ final class ToolSandbox {
             throws InterruptedException {
         if (target == null) {
             return runAsOwner(
-                    List.of(source), program, limit, program(source, limit, program).redirectErrorStream(true), handled);
+                    List.of(source),
+                    program,
+                    limit,
+                    program(source, limit, program).redirectErrorStream(true),
+                    handled);
         }
         // Java passes only three descriptors, so a shell moves the target away from standard output.
         List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" 3>&1 1>&2", "sh"));
@@ -99,7 +102,12 @@ final class ToolSandbox {
         }
     }
 
-    private Result runAsOwner(List<Path> devices, List<String> program, Duration limit, ProcessBuilder confined, Predicate<String> handled)
+    private Result runAsOwner(
+            List<Path> devices,
+            List<String> program,
+            Duration limit,
+            ProcessBuilder confined,
+            Predicate<String> handled)
             throws InterruptedException {
         try {
             try {

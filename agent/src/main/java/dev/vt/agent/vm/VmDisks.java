@@ -1,6 +1,5 @@
 package dev.vt.agent.vm;
 
-import dev.vt.images.disk.DiskException;
 import dev.vt.agent.boot.BootException;
 import dev.vt.agent.boot.BootOutcome;
 import dev.vt.agent.boot.BootResources;
@@ -13,6 +12,7 @@ import dev.vt.agent.pool.StagedDevice;
 import dev.vt.agent.pool.ToolException;
 import dev.vt.api.node.DataDisk;
 import dev.vt.api.node.PlannedVm;
+import dev.vt.images.disk.DiskException;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.channel.GuestConfig;
 import java.nio.charset.StandardCharsets;

@@ -141,7 +141,9 @@ class DiskConverterTest {
 
     private Output imported(byte[] file) throws Exception {
         ByteArrayOutputStream input = new ByteArrayOutputStream();
-        SparseStream.write(new ByteArrayInputStream(file), input);
+        SparseStream sparse = new SparseStream(input);
+        sparse.write(new ByteArrayInputStream(file));
+        sparse.finish();
         return convert(new DiskConversion(null, null, true), input.toByteArray());
     }
 

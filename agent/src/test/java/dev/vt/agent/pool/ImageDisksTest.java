@@ -1,11 +1,11 @@
 package dev.vt.agent.pool;
 
-import dev.vt.images.disk.DiskException;
-import dev.vt.images.disk.DiskFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vt.agent.pool.PoolException.Problem;
+import dev.vt.images.disk.DiskException;
+import dev.vt.images.disk.DiskFormat;
 import dev.vt.runtime.host.HostCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,16 +60,18 @@ class ImageDisksTest {
         Path image = image(Map.of("my disk.img", disk));
         assertThat(disks.copy(VM, image, device, ROOM, "bios")).isEqualTo(disk.length);
         assertHolds(device, disk);
-        assertThat(disks.copy(VM, image, device, 1 << 20, "bios")).as("does not fit").isEqualTo(disk.length);
+        assertThat(disks.copy(VM, image, device, 1 << 20, "bios"))
+                .as("does not fit")
+                .isEqualTo(disk.length);
     }
 
     @Test
     void anImageWithoutOnePlainDiskHasNone() throws Exception {
-        for (Map<String, byte[]> files : List.of(
-                Map.<String, byte[]>of(),
-                Map.of("a", new byte[1], "b", new byte[1]))) {
+        for (Map<String, byte[]> files :
+                List.of(Map.<String, byte[]>of(), Map.of("a", new byte[1], "b", new byte[1]))) {
             Path image = image(files);
-            assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM, "bios")).isInstanceOf(ToolException.class);
+            assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM, "bios"))
+                    .isInstanceOf(ToolException.class);
         }
     }
 
@@ -157,7 +159,8 @@ class ImageDisksTest {
 
             Path image = image(Map.of("disk", Files.readAllBytes(file)));
             assertThatThrownBy(() -> disks.copy(VM, image, device, ROOM, "bios"))
-                    .isInstanceOfSatisfying(DiskException.class, e -> assertThat(e.fix()).contains("make it one file"));
+                    .isInstanceOfSatisfying(
+                            DiskException.class, e -> assertThat(e.fix()).contains("make it one file"));
             assertHolds(device, new byte[0]);
         }
     }

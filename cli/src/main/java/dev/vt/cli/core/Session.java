@@ -43,7 +43,7 @@ public final class Session {
         this.idempotencyKey = given == null ? shell.keys().get() : given;
     }
 
-    /** Creates a session whose requests are not retried and time out after {@code limit}, for shell completion. */
+    /** Creates a session whose requests are not retried and time out after {@code limit}, for shell completion and clean-ups. */
     public static Session withoutRetries(Shell shell, Globals globals, Duration limit) {
         Session session = new Session(shell, globals);
         session.limit = limit;

@@ -40,6 +40,11 @@ public record Shell(
         int run(String role, String[] args);
     }
 
+    /** Returns a shell whose requests are sent even after Ctrl-C, for cleaning up. */
+    public Shell uninterrupted() {
+        return new Shell(out, err, in, env, workingDirectory, clock, keys, terminals, new Interrupts(), roles);
+    }
+
     /** An XDG base directory of vt: {@code config}, {@code data}, {@code state} or {@code cache}. */
     public Path directory(String kind) {
         String variable = switch (kind) {

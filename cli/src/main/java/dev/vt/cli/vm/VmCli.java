@@ -77,6 +77,7 @@ public final class VmCli implements ResourceProvider {
                 .example(
                         "Create and start a VM from an image",
                         "vt vms create db --image registry.example.com/db:17 --memory 2Gi --start")
+                .example("Import a VM from VMware", "vt vms create shop --import shop.ova --start")
                 .example("Create a VM from a template", "vt vms create db-2 --template db-base");
         vms.add("update", VmCommands.Update::new).example("Rename a VM", "vt vms update db --name db-old");
         vms.add("resize", VmCommands.Resize::new)
@@ -100,6 +101,7 @@ public final class VmCli implements ResourceProvider {
         vms.renamed("delete-backup", "backups delete");
         vms.renamed("restore", "backups restore");
         vms.add("clone", VmDiskCommands.Clone::new).example("Start a copy of a VM", "vt vms clone db db-test --start");
+        vms.add("export", VmExportCommand::new).example("Save a VM's disk as db.qcow2", "vt vms export db");
         vms.add("migrate", VmDiskCommands.Migrate::new)
                 .example("Move a VM to another node", "vt vms migrate db --to node-2");
     }

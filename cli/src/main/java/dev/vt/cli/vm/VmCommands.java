@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,7 +85,7 @@ final class VmCommands {
                 .finish(session, wait, Receipt.inCluster(session, sentence, response, next));
     }
 
-    @Command(name = "create", description = "Create a VM from an OCI image or a template")
+    @Command(name = "create", description = "Create a VM from an OCI image, a disk file or a template")
     @SuppressWarnings("NullAway.Init")
     static final class Create extends VtCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "Unique VM name; other VMs resolve it as NAME.vm")
@@ -103,6 +104,9 @@ final class VmCommands {
                 description =
                         "OCI image, for example registry.example.com/db:17; the tag is pinned to its current digest")
         private @Nullable String image;
+
+        @Mixin
+        private ImportOptions imported;
 
         @Option(
                 names = "--firmware",
@@ -167,13 +171,16 @@ final class VmCommands {
             if (wait.isRequested() && !start) {
                 throw usage("--wait requires --start");
             }
-            if ((image == null) == (template == null)) {
-                throw usage("specify exactly one of --image and --template");
+            if (Stream.of(image != null, template != null, imported.isGiven())
+                            .filter(given -> given)
+                            .count()
+                    != 1) {
+                throw usage("specify exactly one of --image, --import and --template");
             }
             Map<String, Object> body = new LinkedHashMap<>(Map.of("name", name));
             if (image != null) {
                 body.put("image", image);
-            } else {
+            } else if (template != null) {
                 body.put(
                         "template_id",
                         DescribeCommand.find(session, VmCli.TEMPLATE, template).str("id"));
@@ -181,7 +188,8 @@ final class VmCommands {
             if (!command.isEmpty()) {
                 body.put("command", command);
             }
-            body.put("resources", size.body());
+            Map<String, Object> resources = size.body();
+            body.put("resources", resources);
             if (!labels.isEmpty()) {
                 body.put("labels", labels);
             }
@@ -205,7 +213,8 @@ final class VmCommands {
             if (driver != null) {
                 body.put("driver", driver);
             }
-            Doc response = session.change("POST", PATH, body, "creating VM " + name);
+            Doc response = imported.create(
+                    session, body, resources, () -> session.change("POST", PATH, body, "creating VM " + name));
             return start
                     ? reach(session, wait, "created VM " + name, response, response.get("resource"), "running")
                     : Receipt.done(

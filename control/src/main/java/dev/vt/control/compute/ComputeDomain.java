@@ -7,6 +7,7 @@ import dev.vt.control.apps.registry.NodePulls;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.cluster.membership.ClusterCondition;
+import dev.vt.control.compute.disktransfer.DiskTransferFeature;
 import dev.vt.control.compute.exec.ExecFeature;
 import dev.vt.control.compute.exec.ExecRelays;
 import dev.vt.control.compute.exec.ExecServers;
@@ -57,6 +58,7 @@ import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.IamDomain;
+import dev.vt.control.iam.audit.ReadAudits;
 import dev.vt.control.transport.TransportDomain;
 import dev.vt.control.transport.machineapi.NodeLinks;
 import dev.vt.eventlog.Owner;
@@ -204,6 +206,14 @@ public final class ComputeDomain {
                         links,
                         apps.images::resolveForOperator,
                         context.clock()),
+                new DiskTransferFeature(
+                        apps,
+                        commands,
+                        fleet.nodes,
+                        vms,
+                        vmOperations,
+                        new ReadAudits(context.system()),
+                        context.ids()),
                 new HaReconciler(
                         context,
                         fleet.leases,

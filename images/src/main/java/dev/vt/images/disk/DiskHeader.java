@@ -66,7 +66,8 @@ public final class DiskHeader {
         } else if (has(head, 0, "conectix")) {
             return standalone(DiskFormat.VHD, whole(head, DiskFormat.VHD).getInt(60) == 3);
         } else if (has(head, 64, "\u007f\u0010\u00da\u00be")) {
-            int type = whole(head, DiskFormat.VDI).order(ByteOrder.LITTLE_ENDIAN).getInt(76);
+            int type =
+                    whole(head, DiskFormat.VDI).order(ByteOrder.LITTLE_ENDIAN).getInt(76);
             return standalone(DiskFormat.VDI, type == 1 || type == 2);
         } else if (BootRecord.isPresent(head)) {
             return DiskFormat.RAW;

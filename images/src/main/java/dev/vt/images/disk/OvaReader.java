@@ -1,6 +1,7 @@
 package dev.vt.images.disk;
 
 import dev.vt.images.ImageException;
+import dev.vt.images.ImageFailure;
 import dev.vt.images.layer.TarEntry;
 import dev.vt.images.layer.TarReader;
 import java.io.BufferedInputStream;
@@ -54,14 +55,17 @@ public final class OvaReader {
         try {
             TarReader tar = new TarReader(archive);
             for (TarEntry entry = tar.next(); entry != null; entry = tar.next()) {
-                String name =
-                        baseName(new String(entry.name().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+                String name = baseName(
+                        new String(entry.name().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
                 // The tar of macOS adds a ._NAME file with the attributes of each file.
                 if (entry.type() == TarEntry.Type.FILE && !name.startsWith("._")) {
                     reader.readFile(name, tar.content(entry));
                 }
             }
         } catch (ImageException e) {
+            if (e.failure() != ImageFailure.LAYER_INVALID) {
+                throw e;
+            }
             throw DiskException.damaged("the OVA is damaged or truncated: " + e.getMessage(), e);
         }
         return reader.verified();
@@ -93,7 +97,8 @@ public final class OvaReader {
         }
         hashed.transferTo(OutputStream.nullOutputStream());
         Map<String, String> sums = new HashMap<>();
-        digests.forEach((algorithm, digest) -> sums.put(algorithm, HexFormat.of().formatHex(digest.digest())));
+        digests.forEach(
+                (algorithm, digest) -> sums.put(algorithm, HexFormat.of().formatHex(digest.digest())));
         checksums.put(name, sums);
     }
 

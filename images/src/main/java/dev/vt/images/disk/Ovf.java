@@ -100,7 +100,8 @@ public record Ovf(
                         new DiskException("the OVA's descriptor does not name the disk's file", OvaReader.EXTRACT));
         if (!attribute(file, "chunkSize").isEmpty()) {
             throw new DiskException(
-                    "the OVA's disk is split into chunks", "extract them with tar, join them with cat, and import that");
+                    "the OVA's disk is split into chunks",
+                    "extract them with tar, join them with cat, and import that");
         }
         return attribute(file, "href");
     }
@@ -122,7 +123,8 @@ public record Ovf(
                 .flatMap(section -> all(section, "Configuration"))
                 .toList();
         String chosen = Stream.concat(
-                        configurations.stream().filter(one -> attribute(one, "default").matches("true|1")),
+                        configurations.stream()
+                                .filter(one -> attribute(one, "default").matches("true|1")),
                         configurations.stream())
                 .findFirst()
                 .map(one -> attribute(one, "id"))
@@ -133,9 +135,11 @@ public record Ovf(
                 .toList();
         return Stream.concat(
                         items.stream()
-                                .filter(item -> List.of(attribute(item, "configuration").split("\\s+"))
+                                .filter(item -> List.of(
+                                                attribute(item, "configuration").split("\\s+"))
                                         .contains(chosen)),
-                        items.stream().filter(item -> attribute(item, "configuration").isEmpty()))
+                        items.stream()
+                                .filter(item -> attribute(item, "configuration").isEmpty()))
                 .findFirst();
     }
 
@@ -175,7 +179,11 @@ public record Ovf(
     }
 
     private static String text(Element parent, String child) {
-        return all(parent, child).findFirst().map(Node::getTextContent).orElse("").strip();
+        return all(parent, child)
+                .findFirst()
+                .map(Node::getTextContent)
+                .orElse("")
+                .strip();
     }
 
     private static String attribute(Element element, String name) {

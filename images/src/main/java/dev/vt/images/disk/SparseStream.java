@@ -16,22 +16,29 @@ public final class SparseStream {
     private static final byte[] ZEROS = new byte[CHUNK];
     private static final long CHECK_EVERY_BYTES = 64L << 20;
 
-    private SparseStream() {}
+    private final DataOutputStream out;
+    private long written;
 
-    /** Encodes the file, and flushes the target without closing it. */
-    public static void write(InputStream file, OutputStream target) throws IOException {
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(target, 4 * CHUNK));
+    /** Creates an encoder, which one thread uses. */
+    public SparseStream(OutputStream target) {
+        this.out = new DataOutputStream(new BufferedOutputStream(target, 4 * CHUNK));
+    }
+
+    public void write(InputStream file) throws IOException {
         byte[] chunk = new byte[CHUNK];
-        long at = 0;
         for (int length = file.readNBytes(chunk, 0, CHUNK); length > 0; length = file.readNBytes(chunk, 0, CHUNK)) {
             if (!Arrays.equals(chunk, 0, length, ZEROS, 0, length)) {
-                out.writeLong(at);
+                out.writeLong(written);
                 out.writeInt(length);
                 out.write(chunk, 0, length);
             }
-            at += length;
+            written += length;
         }
-        out.writeLong(at);
+    }
+
+    /** Declares the file complete, and flushes the target without closing it. */
+    public void finish() throws IOException {
+        out.writeLong(written);
         out.writeInt(0);
         out.flush();
     }

@@ -106,8 +106,9 @@ public final class RegistryStore {
         publishBlob(incoming(digest), digest);
     }
 
+    /** Returns the maximum size of a stored blob. Clients may upload less. */
     public long maxBlobBytes() {
-        return limits.maxBlobBytes();
+        return limits.maxStoredBytes();
     }
 
     public long usableBytes() throws IOException {
@@ -119,6 +120,20 @@ public final class RegistryStore {
         Path temporary = uploadsDirectory().resolve(UUID.randomUUID().toString());
         Files.write(temporary, content);
         publishBlob(temporary, digest);
+    }
+
+    /** Stores a blob that the server itself produces. Nothing remains if reading fails. Durable when it returns. */
+    public BlobRef add(InputStream content) throws IOException {
+        Path file = uploadsDirectory().resolve(UUID.randomUUID().toString());
+        try {
+            BlobUpload upload = new BlobUpload("", file, limits.maxStoredBytes(), clock.instant());
+            upload.append(content);
+            OciDigest digest = upload.finish();
+            publishBlob(file, digest);
+            return new BlobRef(digest, upload.size());
+        } finally {
+            Files.deleteIfExists(file);
+        }
     }
 
     /**

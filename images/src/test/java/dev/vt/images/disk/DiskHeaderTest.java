@@ -48,7 +48,8 @@ class DiskHeaderTest {
         assertThat(both.firmware()).isEqualTo("uefi");
         both.requireBootsWith("bios");
 
-        BootRecord bios = BootRecord.of(gpt().put(0, (byte) 0xeb).putLong(1024, 7).array());
+        BootRecord bios =
+                BootRecord.of(gpt().put(0, (byte) 0xeb).putLong(1024, 7).array());
         assertThat(bios.firmware()).isEqualTo("bios");
         assertThatThrownBy(() -> bios.requireBootsWith("uefi")).hasMessageContaining("no EFI partition");
 

@@ -55,7 +55,12 @@ class OvaReaderTest {
         }
         read(tar("web.ovf", OVF, "web disk.vmdk", gzip.toString(ISO_8859_1)));
         assertThat(received).isEqualTo(DISK);
-        assertRefused("damaged", "web.ovf", OVF, "web disk.vmdk", gzip.toString(ISO_8859_1).substring(0, 20));
+        assertRefused(
+                "damaged",
+                "web.ovf",
+                OVF,
+                "web disk.vmdk",
+                gzip.toString(ISO_8859_1).substring(0, 20));
     }
 
     @Test
@@ -94,7 +99,9 @@ class OvaReaderTest {
 
     private void assertRefused(String cause, String... files) throws IOException {
         byte[] archive = tar(files);
-        assertThatThrownBy(() -> read(archive)).isInstanceOf(DiskException.class).hasMessageContaining(cause);
+        assertThatThrownBy(() -> read(archive))
+                .isInstanceOf(DiskException.class)
+                .hasMessageContaining(cause);
     }
 
     private Ovf read(byte[] archive) throws IOException {

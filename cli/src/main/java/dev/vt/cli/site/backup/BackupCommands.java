@@ -2,13 +2,13 @@ package dev.vt.cli.site.backup;
 
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.download.DownloadTarget;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Table;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.site.SiteEnvRef;
-import dev.vt.cli.site.file.DownloadTarget;
 import dev.vt.cli.site.job.JobWait;
 import java.util.List;
 import java.util.Map;

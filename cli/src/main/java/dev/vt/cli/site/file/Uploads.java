@@ -1,6 +1,7 @@
 package dev.vt.cli.site.file;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.download.TransferProgress;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.output.Text;

@@ -1,4 +1,4 @@
-/** Transfers of large files for the site commands: uploads in parts, and downloads. */
+/** Uploads of large files for the site commands, in parts. */
 @NullMarked
 package dev.vt.cli.site.file;
 

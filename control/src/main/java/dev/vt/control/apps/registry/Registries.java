@@ -9,6 +9,7 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageFailure;
 import dev.vt.images.RegistryHost;
+import dev.vt.images.client.AddressGuard;
 import dev.vt.images.client.RegistryClient;
 import dev.vt.images.client.RegistryOptions;
 import dev.vt.images.client.Retries;
@@ -62,6 +63,11 @@ public final class Registries {
 
     RegistryHosts builtIn() {
         return hosts;
+    }
+
+    /** Returns a host for references to the built-in registry, which every server recognizes. */
+    public RegistryHost builtInHost() {
+        return hosts.forNodes().stream().findFirst().orElseGet(hosts::local);
     }
 
     public boolean isBuiltIn(RegistryHost host) {
@@ -127,10 +133,18 @@ public final class Registries {
         RegistrySettings settings = wiring.settings();
         boolean plain =
                 settings.plainRegistries().stream().map(RegistryHost::parse).anyMatch(host::equals);
-        List<String> allowed = Stream.of(
-                        wiring.privateHosts().get(), settings.privateRegistries(), settings.plainRegistries())
+        return new RegistryConnection(login.credentials(), plain, login.caPem(), privateHosts());
+    }
+
+    /** Returns the guard for other downloads on behalf of users, which have the same restrictions as pulls. */
+    public AddressGuard addressGuard() {
+        return AddressGuard.publicOnly(privateHosts());
+    }
+
+    private List<String> privateHosts() {
+        RegistrySettings settings = wiring.settings();
+        return Stream.of(wiring.privateHosts().get(), settings.privateRegistries(), settings.plainRegistries())
                 .flatMap(entries -> entries.stream().sorted())
                 .toList();
-        return new RegistryConnection(login.credentials(), plain, login.caPem(), allowed);
     }
 }

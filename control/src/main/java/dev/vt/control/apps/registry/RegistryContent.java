@@ -8,7 +8,6 @@ import dev.vt.control.cluster.blob.StoredImages;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.eventlog.Owner;
 import dev.vt.images.ImageReference;
 import dev.vt.images.MediaTypes;
 import dev.vt.images.OciDigest;
@@ -26,6 +25,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,7 +74,11 @@ public final class RegistryContent {
         StoredRepository head = state.read(handle -> handle.createQuery("SELECT * FROM repositories WHERE id = :id")
                 .bind("id", id)
                 .map((row, context) -> new StoredRepository(
-                        id, row.getInt("resource_version"), row.getString("org_id"), row.getString("path"), List.of()))
+                        id,
+                        row.getInt("resource_version"),
+                        Objects.requireNonNullElse(row.getString("org_id"), ""),
+                        row.getString("path"),
+                        List.of()))
                 .one());
         List<Row> rows = state.read(handle -> handle.createQuery(MANIFESTS)
                 .bind("id", id)
@@ -146,8 +150,8 @@ public final class RegistryContent {
             events.add(new RepositoryEvent.ManifestFreed(manifest.digest()));
         }
         draft.expect(Repositories.key(repository.id()), repository.version());
-        events.forEach(event -> draft.append(
-                RepositoryEvent.CODEC.encode(Repositories.key(repository.id()), Owner.org(repository.orgId()), event)));
+        events.forEach(event -> draft.append(RepositoryEvent.CODEC.encode(
+                Repositories.key(repository.id()), Repositories.ownerOf(repository.orgId()), event)));
     }
 
     /** @throws ProblemException {@code image_not_found} if retention has freed an image of the release */

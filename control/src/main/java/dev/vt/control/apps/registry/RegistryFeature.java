@@ -59,6 +59,7 @@ public final class RegistryFeature implements Feature {
     private final BlobUpkeep upkeep;
     private final ReferencedBlobs references;
     private final RegistryStore store;
+    private final ClusterImages clusterImages;
     private final @Nullable ReplicatedBlobs blobs;
 
     /** @throws UncheckedIOException if the directory cannot be created */
@@ -85,9 +86,15 @@ public final class RegistryFeature implements Feature {
                         repositories,
                         new RepositoryLocations(wiring.state()),
                         () -> wiring.dispatcher().get().mayBeStale()));
+        this.clusterImages =
+                new ClusterImages(store, blobs == null ? BlobPeers.NONE : blobs, repositories, wiring.leadership());
         this.references = new ReferencedBlobs(wiring.state());
         this.upkeep = new BlobUpkeep(
                 references, store, blobs, others == null ? limit -> true : others.newest(), wiring.clock());
+    }
+
+    public ClusterImages clusterImages() {
+        return clusterImages;
     }
 
     public StoredImages storedImages() {

@@ -155,14 +155,18 @@ final class Repositories implements RegistryCatalog {
             Map<String, Long> parts = new HashMap<>();
             manifest.blobs().forEach(blob -> parts.put(blob.digest().toString(), blob.size()));
             parts.put(manifest.digest().toString(), manifest.sizeBytes());
-            long more = Quotas.uncounted(handle, orgId, Dimension.MAX_IMAGE_BYTES, parts);
-            draft.require(Quotas.more(orgId, Map.of(Dimension.MAX_IMAGE_BYTES, more)));
-            if (known.isEmpty()) {
+            if (!orgId.isEmpty()) {
+                long more = Quotas.uncounted(handle, orgId, Dimension.MAX_IMAGE_BYTES, parts);
+                draft.require(Quotas.more(orgId, Map.of(Dimension.MAX_IMAGE_BYTES, more)));
+            }
+            if (known.isEmpty() && !orgId.isEmpty()) {
                 draft.require(
-                                new Precondition.Alive(new AggregateKey("org", orgId)),
-                                ErrorCode.NOT_FOUND,
-                                "the org is deleted")
-                        .race(new Precondition.Claim("repository_path", repository, key(id)));
+                        new Precondition.Alive(new AggregateKey("org", orgId)),
+                        ErrorCode.NOT_FOUND,
+                        "the org is deleted");
+            }
+            if (known.isEmpty()) {
+                draft.race(new Precondition.Claim("repository_path", repository, key(id)));
             }
             decide(
                     draft,
@@ -210,7 +214,12 @@ final class Repositories implements RegistryCatalog {
     private static void decide(Draft draft, String id, String orgId, RepositoryState state, RepositoryCommand command) {
         draft.decided(
                 RepositoryDecider.decide(state, command),
-                event -> RepositoryEvent.CODEC.encode(key(id), Owner.org(orgId), event));
+                event -> RepositoryEvent.CODEC.encode(key(id), ownerOf(orgId), event));
+    }
+
+    /** @param orgId empty for a repository of the cluster */
+    static Owner ownerOf(String orgId) {
+        return orgId.isEmpty() ? Owner.NONE : Owner.org(orgId);
     }
 
     private long write(RegistryAccess.Author author, BiConsumer<Draft, Handle> attempt) {
@@ -237,8 +246,11 @@ final class Repositories implements RegistryCatalog {
         return new RegistryException(code, problem.detail());
     }
 
-    /** Returns the repository's owner or, for a new repository, the org named by the first segment of the path. */
+    /** Returns the repository's owner or, for a new repository, the org named by the first segment of the path; empty for the cluster. */
     private static String org(Handle handle, String path) {
+        if (ClusterImages.owns(path)) {
+            return "";
+        }
         return owner(handle, path)
                 .or(() -> Orgs.idByName(handle, path.substring(0, Math.max(0, path.indexOf('/')))))
                 .orElseThrow(() -> new RegistryException(Code.DENIED, "access to the repository is denied"));

@@ -125,7 +125,7 @@ public final class Dispatcher implements AutoCloseable {
         Endpoint endpoint = request.endpoint();
         Supplier<byte[]> body = once(request.body());
         refuseIfDepartedOrDiverged(endpoint);
-        if (endpoint.method() != HttpMethod.GET && !endpoint.local() && !role.executes()) {
+        if (endpoint.executor() == Endpoint.Executor.LEADER && !role.executes()) {
             Optional<Outcome> forwarded = forwardToLeader(request, body);
             if (forwarded.isPresent()) {
                 return forwarded.get();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters the accepted query parameters; any other is refused
  * @param keyRequired whether the {@code Idempotency-Key} header is required
  * @param maxBodyBytes larger bodies are refused with {@code payload_too_large}
- * @param local whether the operation concerns the server that receives it, and so is never forwarded to the leader
+ * @param executor the server that runs the handler
  * @param signature null if the OpenAPI operation is written by hand
  */
 public record Endpoint(
@@ -23,10 +23,19 @@ public record Endpoint(
         Set<String> parameters,
         boolean keyRequired,
         int maxBodyBytes,
-        boolean local,
+        Executor executor,
         Safeguards safeguards,
         @Nullable Signature signature,
         Handler handler) {
+    /** Which server runs an operation. The others forward it. */
+    public enum Executor {
+        /** Any server whose views are recent enough. */
+        ANY,
+        /** The server that receives the request, because the operation concerns it. */
+        RECEIVER,
+        LEADER
+    }
+
     /** 1 MiB. */
     public static final int DEFAULT_MAX_BODY = 1 << 20;
 
@@ -74,7 +83,7 @@ public record Endpoint(
                 Set.of(),
                 method == HttpMethod.POST,
                 DEFAULT_MAX_BODY,
-                false,
+                method == HttpMethod.GET ? Executor.ANY : Executor.LEADER,
                 Safeguards.NONE,
                 null,
                 handler);
@@ -89,7 +98,7 @@ public record Endpoint(
                 names,
                 keyRequired,
                 maxBodyBytes,
-                local,
+                executor,
                 safeguards,
                 signature,
                 handler);
@@ -108,7 +117,7 @@ public record Endpoint(
                 parameters,
                 false,
                 maxBodyBytes,
-                local,
+                executor,
                 safeguards,
                 signature,
                 handler);
@@ -116,11 +125,35 @@ public record Endpoint(
 
     public Endpoint withMaxBody(int bytes) {
         return new Endpoint(
-                operation, method, path, access, parameters, keyRequired, bytes, local, safeguards, signature, handler);
+                operation,
+                method,
+                path,
+                access,
+                parameters,
+                keyRequired,
+                bytes,
+                executor,
+                safeguards,
+                signature,
+                handler);
     }
 
     /** Marks an operation that acts on the receiving server or needs its files. It is never forwarded. */
     public Endpoint onThisServer() {
+        return on(Executor.RECEIVER);
+    }
+
+    /** Marks a read of state that only the leader has. */
+    public Endpoint onLeader() {
+        return on(Executor.LEADER);
+    }
+
+    /** Returns whether the operation concerns the server that receives it. */
+    public boolean local() {
+        return executor == Executor.RECEIVER;
+    }
+
+    private Endpoint on(Executor server) {
         return new Endpoint(
                 operation,
                 method,
@@ -129,7 +162,7 @@ public record Endpoint(
                 parameters,
                 keyRequired,
                 maxBodyBytes,
-                true,
+                server,
                 safeguards,
                 signature,
                 handler);
@@ -170,7 +203,7 @@ public record Endpoint(
                 parameters,
                 keyRequired,
                 maxBodyBytes,
-                local,
+                executor,
                 safeguards,
                 declared,
                 handler);
@@ -185,7 +218,7 @@ public record Endpoint(
                 parameters,
                 keyRequired,
                 maxBodyBytes,
-                local,
+                executor,
                 changed,
                 signature,
                 handler);

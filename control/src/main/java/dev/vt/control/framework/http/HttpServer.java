@@ -375,6 +375,11 @@ public final class HttpServer implements AutoCloseable {
         for (String name : FROM_LEADER) {
             forwarded.headers().firstValue(name).ifPresent(value -> response.header(name, value));
         }
+        forwarded.headers().firstValue("Content-Disposition").ifPresent(file -> {
+            response.header("Content-Disposition", file);
+            // The length lets the client detect an interrupted download.
+            forwarded.headers().firstValueAsLong("Content-Length").ifPresent(response::contentLength);
+        });
         try (InputStream in = forwarded.body();
                 OutputStream out = response.outputStream()) {
             byte[] buffer = new byte[8192];
@@ -487,6 +492,9 @@ public final class HttpServer implements AutoCloseable {
             int count = in.read(buffer);
             response.header("Content-Type", BINARY);
             response.header("Content-Disposition", "attachment; filename=\"" + download.fileName() + "\"");
+            if (download.bytes() >= 0) {
+                response.contentLength(download.bytes());
+            }
             OutputStream out = response.outputStream();
             try {
                 for (; count >= 0; count = in.read(buffer)) {

@@ -30,13 +30,18 @@ public sealed interface Reply {
     record Bytes(int status, String contentType, byte[] content) implements Reply {}
 
     /**
-     * A file of unknown length. A failure before its first byte becomes the response; a later one drops the connection, so that the client sees an
+     * A file. A failure before its first byte becomes the response; a later one drops the connection, so that the client sees an
      * incomplete body.
      *
      * @param fileName only letters, digits, dots, hyphens and underscores
+     * @param bytes the length; −1 if it is unknown
      * @param content called at most once; the server closes the stream
      */
-    record Download(String fileName, Supplier<InputStream> content) implements Reply {}
+    record Download(String fileName, long bytes, Supplier<InputStream> content) implements Reply {
+        public Download(String fileName, Supplier<InputStream> content) {
+            this(fileName, -1, content);
+        }
+    }
 
     /**
      * A stream of SSE, or of NDJSON if the client asks for it. The body runs on the connection's thread until it

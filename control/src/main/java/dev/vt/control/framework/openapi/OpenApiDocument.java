@@ -175,6 +175,7 @@ public final class OpenApiDocument {
                 yield out;
             }
             case "include_deleted", "follow", "skip_backup", "forget" -> parameter(name, "query", false, "boolean");
+            case "offset", "zeros" -> parameter(name, "query", false, "integer");
             case "cursor" -> parameter(name, "query", false, "string");
             default -> {
                 ObjectNode out = parameter(name, "query", false, "array");

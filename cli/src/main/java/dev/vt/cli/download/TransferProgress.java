@@ -1,11 +1,11 @@
-package dev.vt.cli.site.file;
+package dev.vt.cli.download;
 
 import dev.vt.cli.core.Session;
 import dev.vt.cli.output.Text;
 import java.time.Duration;
 
 /** Counts transferred bytes, and prints the count every few seconds. */
-final class TransferProgress {
+public final class TransferProgress {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final Session session;
@@ -13,20 +13,16 @@ final class TransferProgress {
     private long bytes;
     private long printedAt = System.nanoTime();
 
-    TransferProgress(Session session, String verb) {
+    public TransferProgress(Session session, String verb) {
         this.session = session;
         this.verb = verb;
     }
 
-    void add(int count) {
+    public void add(int count) {
         bytes += count;
         if (System.nanoTime() - printedAt > INTERVAL.toNanos()) {
             session.note(verb + " " + Text.roundedSize(bytes));
             printedAt = System.nanoTime();
         }
-    }
-
-    long bytes() {
-        return bytes;
     }
 }

@@ -1,0 +1,5 @@
+/** Tests of disk imports and exports. */
+@NullMarked
+package dev.vt.control.compute.disktransfer;
+
+import org.jspecify.annotations.NullMarked;
