@@ -33,6 +33,7 @@ paths:
                 memory_bytes: { type: integer, minimum: 268435456, maximum: 70368744177664, description: The default is 1 GiB. }
                 disk_bytes: { type: integer, minimum: 1073741824, maximum: 70368744177664, description: The default is 10 GiB. }
                 standby: { type: boolean, description: Whether to run a synchronous standby on another node. }
+                region: { type: string, maxLength: 32, pattern: "^[a-z](?:[a-z0-9-]{0,30}[a-z0-9])?$", description: "The default is the cluster's default region." }
               required: [project_id, name]
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
@@ -87,6 +88,14 @@ paths:
     put:
       operationId: databases.add_standby
       summary: Add a synchronous standby with automatic failover
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                region: { type: string, maxLength: 32, pattern: "^[a-z](?:[a-z0-9-]{0,30}[a-z0-9])?$", description: "The default is the region of the primary. In another one, every commit waits for a round trip." }
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
     delete:
@@ -170,6 +179,7 @@ paths:
                 before_deploy_id: { $ref: "#/components/schemas/Id", description: "Restores the time at which this deploy was created, before its release command." }
                 current: { type: boolean, description: "Restores the present, which needs a running source." }
                 scrub_sql: { type: string, description: "SQL that runs as one transaction before any client can connect; at most 64 KiB." }
+                region: { type: string, maxLength: 32, pattern: "^[a-z](?:[a-z0-9-]{0,30}[a-z0-9])?$", description: The default is the region of the source. }
               required: [name]
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
@@ -200,6 +210,7 @@ components:
         status: { enum: [pending, catching_up, in_sync, taking_over, removing], description: Only a standby that is in sync takes over automatically. }
         detail: { type: string, description: The fault that keeps it from being in sync. }
         node: { type: string }
+        region: { type: string }
         lag_bytes: { type: integer, description: The WAL that it has not stored yet. Absent unless it is connected. }
         in_sync_until: { $ref: "#/components/schemas/Time", description: A forced switchover can lose the commits since this time. }
       required: [status]
@@ -269,6 +280,7 @@ components:
         server_app: { type: string, description: "The app that runs it, which has its logs and metrics." }
         instance_id: { $ref: "#/components/schemas/Id", description: The instance for exec sessions and port forwards. Absent unless one is ready. }
         node: { type: string, description: The node of the primary. }
+        region: { type: string, description: The region of the primary. }
         standby: { $ref: "#/components/schemas/DatabaseStandby" }
         attachments:
           type: array

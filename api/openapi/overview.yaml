@@ -26,7 +26,7 @@ components:
     OverviewTarget:
       type: object
       properties:
-        kind: { enum: [cluster, server, node, edge, pool, disk, vm, template, env, volume, alert_channel, budget, database, site_host, site_env, sites] }
+        kind: { enum: [cluster, region, server, node, edge, pool, disk, vm, template, env, volume, alert_channel, budget, database, site_host, site_env, sites] }
         id: { type: string }
         name: { type: string, description: "APP/ENV for an environment; empty for the cluster." }
         org: { type: string, description: The name of its org. Absent for the resources of the cluster. }

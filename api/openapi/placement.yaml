@@ -103,6 +103,7 @@ components:
         process_type: { type: string }
         node_id: { $ref: "#/components/schemas/Id" }
         driver: { type: string }
+        region: { type: string, description: That of its node; absent if the node has none. }
         isolation:
           description: How it is isolated from other instances on its node. Containers share the node's kernel.
           enum: [vm, namespaces (weak), none]

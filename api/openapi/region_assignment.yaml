@@ -11,7 +11,7 @@ paths:
             schema:
               type: object
               properties:
-                region: { type: string, maxLength: 32, pattern: "^[a-z]([a-z0-9-]{0,30}[a-z0-9])?$", description: "If absent, the machines leave their region." }
+                region: { type: string, maxLength: 32, pattern: "^[a-z](?:[a-z0-9-]{0,30}[a-z0-9])?$", description: "If absent, the machines leave their region." }
                 machines:
                   type: array
                   minItems: 1

@@ -28,6 +28,7 @@ paths:
                 name: { type: string }
                 size_bytes: { type: integer, minimum: 1073741824, description: A whole number of MiB. }
                 backup_enabled: { type: boolean, description: "Defaults to true." }
+                region: { type: string, description: "Not with process_type. Defaults to the cluster's default region." }
                 pool: { type: string, description: "The name of a storage pool. Defaults to the node's default pool." }
                 env_id: { $ref: "#/components/schemas/Id" }
                 process_type: { type: string, description: "With env_id and mount_path, attaches the volume immediately." }
@@ -219,6 +220,7 @@ components:
         filesystem: { enum: [ext4] }
         fs_uuid: { type: string }
         pool: { type: string }
+        region: { type: string, description: That of its node; absent if the node has none. }
         backup_enabled: { type: boolean }
         home_node_id: { $ref: "#/components/schemas/Id" }
         restore_id: { $ref: "#/components/schemas/Id" }

@@ -4,6 +4,7 @@ export { default as History } from './config/History';
 export { default as Edges } from './fleet/Edges';
 export { default as NodePage } from './fleet/NodePage';
 export { default as Nodes } from './fleet/Nodes';
+export { default as Regions } from './fleet/Regions';
 export { default as Health } from './health/Health';
 export { default as NetworkPage } from './networks/NetworkPage';
 export { default as Networks } from './networks/Networks';

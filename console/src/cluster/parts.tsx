@@ -38,3 +38,9 @@ export function Fix({ text }: { text: string | undefined }) {
   if (!text) return <span class="muted">–</span>;
   return text.startsWith('vt ') ? <code>{text}</code> : <span>{capitalize(text)}</span>;
 }
+
+/** The column of a list of machines that shows their regions, if any has one. */
+export function regionColumn<T extends { region?: string }>(machines: readonly T[] = []) {
+  const region = (machine: T) => machine.region ?? '–';
+  return machines.some((machine) => machine.region) && { header: 'Region', sort: region, cell: region };
+}

@@ -43,6 +43,7 @@ function DatabasePage({ database }: DatabaseProps) {
             Image: <span class="mono">{database.image}</span>,
             Host: <span class="mono">{database.host}</span>,
             Node: database.node,
+            Region: database.region,
             Memory: formatBytes(database.memory_bytes),
             Disk:
               free_bytes === undefined ? (

@@ -26,6 +26,7 @@ export function Standby({ database }: DatabaseProps) {
         items={{
           Status: <Status value={standby.status} tone={standby.status === 'in_sync' ? 'good' : 'info'} />,
           Node: standby.node,
+          Region: standby.region,
           Lag: standby.lag_bytes !== undefined && formatBytes(standby.lag_bytes),
           'Last in sync': standby.in_sync_until && <Time absolute value={standby.in_sync_until} />,
         }}

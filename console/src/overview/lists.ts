@@ -21,6 +21,8 @@ export function targetHref({ kind, id = '', name, org = '', project = '', app = 
     case 'node':
     case 'vm':
       return clusterHref(`${kind}s`, name);
+    case 'region':
+      return `/cluster/regions?impact=${encodeURIComponent(name)}`;
     case 'server':
     case 'edge':
     case 'pool':

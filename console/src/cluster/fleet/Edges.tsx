@@ -1,6 +1,6 @@
 import { useList, type Schema } from '../../api';
 import { Empty, humanize, Page, Status, Table, Time } from '../../ui';
-import { Explained, reasonOf } from '../parts';
+import { Explained, reasonOf, regionColumn } from '../parts';
 import { AddMachine, JoinTokens } from './JoinTokens';
 import { HEARTBEAT_MS, observedConditions, observedTraffic } from './observed';
 import { StateActions } from './StateActions';
@@ -17,6 +17,7 @@ function problems(edge: Schema<'Edge'>): string {
 }
 
 export default function Edges() {
+  const edges = useList('/v1/edges', {}, { poll: HEARTBEAT_MS });
   return (
     <Page
       title="Edges"
@@ -25,7 +26,7 @@ export default function Edges() {
     >
       <Table
         label="Edges"
-        rows={useList('/v1/edges', {}, { poll: HEARTBEAT_MS })}
+        rows={edges}
         rowKey={(edge) => edge.id}
         search={(edge) => [edge.name, edge.state, ...edge.addresses].join(' ')}
         columns={[
@@ -34,6 +35,7 @@ export default function Edges() {
             sort: (edge) => edge.name,
             cell: (edge) => <Explained reason={edge.addresses.join(', ')}>{edge.name}</Explained>,
           },
+          regionColumn(edges.data),
           {
             header: 'State',
             sort: (edge) => edge.state,

@@ -102,6 +102,7 @@ function Details({ node }: Props) {
         />
         <KeyValues
           items={{
+            Region: node.region,
             'Overlay address': <span class="mono">{node.overlay_ipv6}</span>,
             'Underlay addresses': node.underlay.join(', '),
             'Agent version': node.agent_version,

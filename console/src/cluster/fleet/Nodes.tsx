@@ -3,17 +3,18 @@ import { useList } from '../../api';
 import { Empty, Page, Status, Table, Time } from '../../ui';
 import { clusterHref } from '../hrefs';
 import { labelWords } from '../labels';
-import { LabelTags } from '../parts';
+import { LabelTags, regionColumn } from '../parts';
 import { AddMachine, JoinTokens } from './JoinTokens';
 import { NodeMemory } from './NodeMemory';
 import { HEARTBEAT_MS, isSilent, observedInstances } from './observed';
 
 export default function Nodes() {
+  const nodes = useList('/v1/nodes', {}, { poll: HEARTBEAT_MS });
   return (
     <Page title="Nodes" description="The machines that run instances and VMs." actions={<AddMachine kind="node" />}>
       <Table
         label="Nodes"
-        rows={useList('/v1/nodes', {}, { poll: HEARTBEAT_MS })}
+        rows={nodes}
         rowKey={(node) => node.id}
         search={(node) => [node.name, node.state, node.health, ...labelWords(node.labels)].join(' ')}
         columns={[
@@ -22,6 +23,7 @@ export default function Nodes() {
             sort: (node) => node.name,
             cell: ({ name }) => <Link href={clusterHref('nodes', name)}>{name}</Link>,
           },
+          regionColumn(nodes.data),
           { header: 'State', sort: (node) => node.state, cell: (node) => <Status value={node.state} /> },
           {
             header: 'Health',

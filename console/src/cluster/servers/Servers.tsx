@@ -2,7 +2,7 @@ import { useGet, useList, type Schema } from '../../api';
 import { humanize, KeyValues, Loaded, Notice, Page, Section, shortId, Status, Table, Tag } from '../../ui';
 import { AddMachine, JoinTokens } from '../fleet/JoinTokens';
 import { HEARTBEAT_MS } from '../fleet/observed';
-import { Explained } from '../parts';
+import { Explained, regionColumn } from '../parts';
 import { Backups } from './Backups';
 import { ServerActions, VerifyCluster, type Cluster } from './ServerActions';
 
@@ -77,6 +77,7 @@ export default function Servers() {
                       </Explained>
                     ),
                   },
+                  regionColumn(servers.data),
                   { header: 'Zone', cell: (server) => server.zone || '–' },
                   { header: 'Version', cell: (server) => server.version },
                   { header: '', cell: (server) => <ServerActions server={server} cluster={data} /> },

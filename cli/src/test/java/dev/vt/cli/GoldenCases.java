@@ -46,6 +46,7 @@ abstract class GoldenCases {
                 new PostgresGoldens(),
                 new PreviewGoldens(),
                 new VmGoldens(),
+                new RegionGoldens(),
                 new DiskGoldens(),
                 new SiteGoldens(),
                 new SiteToolsGoldens(),

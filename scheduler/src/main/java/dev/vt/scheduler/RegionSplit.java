@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Splits a group that names regions into one pass per region. No state is stored: a fallback copy is an instance beyond the share
@@ -96,15 +95,7 @@ final class RegionSplit {
         if (group.regions().namesRegions()) {
             return group.regions().counts().keySet();
         }
-        List<InstanceView> running = group.instances().stream()
-                .filter(instance -> instance.desired() == DesiredState.RUNNING)
-                .toList();
-        Set<String> current = (running.isEmpty() ? group.instances() : running)
-                .stream()
-                        .flatMap(instance -> pass.node(instance).stream())
-                        .map(NodeView::region)
-                        .collect(Collectors.toSet());
-        return HomeRegions.of(pass.snapshot.nodes(), pass.config, spec.placement(), current);
+        return HomeRegions.of(pass.snapshot, pass.config, spec.placement(), group.instances());
     }
 
     List<GroupPass> passes() {

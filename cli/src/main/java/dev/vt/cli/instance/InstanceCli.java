@@ -18,6 +18,7 @@ public final class InstanceCli implements ResourceProvider {
                     Column.of("ID", "id"),
                     Column.of("PROCESS", "process_type"),
                     Column.of("NODE", "node_id"),
+                    Column.optional("REGION", "region"),
                     Column.of("DESIRED", "desired.state"),
                     new Column("STATUS", SleepText::status),
                     Column.of("REASON", "reason_code"),

@@ -38,6 +38,12 @@ final class DataCommands {
                 description = "SQL to run in the copy before any client can connect")
         private @Nullable String scrub;
 
+        @Option(
+                names = "--region",
+                paramLabel = "NAME",
+                description = "Region of the new database (default: that of the source)")
+        private @Nullable String region;
+
         @Mixin
         private WaitOptions wait;
 
@@ -48,6 +54,9 @@ final class DataCommands {
         protected final int run(Session session) throws IOException {
             Map<String, Object> body = new LinkedHashMap<>(time(session));
             body.put("name", name);
+            if (region != null) {
+                body.put("region", region);
+            }
             if (scrub != null) {
                 body.put("scrub_sql", InputFiles.text(session, scrub));
             }

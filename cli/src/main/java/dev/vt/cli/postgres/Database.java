@@ -24,6 +24,7 @@ record Database(
         String serverApp,
         String instanceId,
         String node,
+        String region,
         @Nullable Standby standby,
         List<Attachment> attachments,
         Backup backup,
@@ -46,6 +47,7 @@ record Database(
             String status,
             String detail,
             String node,
+            String region,
             @Nullable Long lagBytes,
             String inSyncUntil) {}
 

@@ -66,6 +66,9 @@ final class DatabaseCommands {
                 description = "Also run a synchronous standby on another node, with automatic failover")
         private boolean standby;
 
+        @Option(names = "--region", paramLabel = "NAME", description = "Region (default: the cluster's default region)")
+        private @Nullable String region;
+
         @Mixin
         private WaitOptions wait;
 
@@ -74,6 +77,9 @@ final class DatabaseCommands {
             Map<String, Object> body = sizes(memory, disk);
             body.put("name", name);
             body.put("project_id", session.target().project().as(Project.class).id());
+            if (region != null) {
+                body.put("region", region);
+            }
             if (standby) {
                 body.put("standby", true);
             }

@@ -27,6 +27,7 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
         line(session, "image", database.image());
         line(session, "host", database.host());
         line(session, "node", database.node());
+        line(session, "region", database.region());
         line(session, "standby", standby(database.standby()));
         line(session, "memory", Sizes.text(database.memoryBytes()));
         line(
@@ -75,6 +76,7 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
         return explained(
                 standby.status()
                         + (standby.node().isEmpty() ? "" : " on " + standby.node())
+                        + (standby.region().isEmpty() ? "" : " in " + standby.region())
                         + (standby.lagBytes() == null ? "" : ", lag " + Text.roundedSize(standby.lagBytes())),
                 standby.detail());
     }

@@ -16,6 +16,7 @@ public final class PostgresCli implements ResourceProvider {
             Column.of("NAME", "name"),
             Column.of("STATUS", "status"),
             Column.of("VERSION", "version"),
+            Column.optional("REGION", "region"),
             Column.of("STANDBY", "standby.status"),
             Column.size("MEMORY", "memory_bytes"),
             Column.size("DISK", "disk_bytes"),

@@ -7,6 +7,7 @@ import dev.vt.cli.output.Outcome;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.rollout.WaitOptions;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,8 +21,9 @@ final class StandbyCommands {
         @Mixin
         private WaitOptions wait;
 
-        final int send(Session session, Database database, String method, String action) {
-            Doc response = session.change(method, database.path(session) + "/standby", null, action);
+        final int send(
+                Session session, Database database, String method, @Nullable Map<String, String> body, String action) {
+            Doc response = session.change(method, database.path(session) + "/standby", body, action);
             return DatabaseWait.forSettled(database)
                     .finish(session, wait, "started " + action, response, database.describe());
         }
@@ -29,10 +31,21 @@ final class StandbyCommands {
 
     @Command(name = "add", description = "Add a synchronous standby on another node, with automatic failover")
     static final class Add extends Change {
+        @Option(
+                names = "--region",
+                paramLabel = "NAME",
+                description = "Region, if not that of the primary; every commit then waits for a round trip")
+        private @Nullable String region;
+
         @Override
         protected int run(Session session) {
             Database database = database(session);
-            return send(session, database, "PUT", "adding a standby to " + database.name());
+            return send(
+                    session,
+                    database,
+                    "PUT",
+                    region == null ? null : Map.of("region", region),
+                    "adding a standby to " + database.name());
         }
     }
 
@@ -42,7 +55,7 @@ final class StandbyCommands {
         protected int run(Session session) {
             Database database = database(session);
             Confirm.byTyping(session, database.name(), "remove the standby of " + database.name());
-            return send(session, database, "DELETE", "removing the standby of " + database.name());
+            return send(session, database, "DELETE", null, "removing the standby of " + database.name());
         }
     }
 

@@ -32,6 +32,6 @@ final class RegionAssignCommand extends VtCommand {
                 region.isEmpty() ? Map.of("machines", machines) : Map.of("region", region, "machines", machines),
                 "setting the region of " + names);
         return Receipt.done(
-                session, "set the region of " + names, response, new Receipt.Next("check", "vt nodes list"));
+                session, "set the region of " + names, response, new Receipt.Next("check", "vt regions status"));
     }
 }

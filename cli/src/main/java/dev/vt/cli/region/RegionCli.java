@@ -17,6 +17,9 @@ public final class RegionCli implements CommandProvider {
     }
 
     private static void addCommands(CommandSet regions) {
+        regions.add("status", RegionStatusCommand::new);
+        regions.add("impact", RegionImpactCommand::new)
+                .example("List what depends on the region fra", "vt regions impact fra");
         regions.add("assign", RegionAssignCommand::new)
                 .example("Put two machines into the region fra", "vt regions assign fra fra-1 fra-2");
     }

@@ -22,6 +22,7 @@ public final class VolumeCli implements ResourceProvider {
             Column.of("STATUS", "status"),
             Column.of("REASON", "reason_code"),
             Column.of("NODE", "home_node_id"),
+            Column.optional("REGION", "region"),
             new Column(
                     "ATTACHED",
                     doc -> doc.str("attachment.id").isEmpty()

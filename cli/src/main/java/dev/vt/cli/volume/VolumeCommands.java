@@ -99,6 +99,12 @@ public final class VolumeCommands {
         @Option(names = "--pool", paramLabel = "POOL", description = "Storage pool (default: the node's default pool)")
         private @Nullable String pool;
 
+        @Option(
+                names = "--region",
+                paramLabel = "NAME",
+                description = "Region (default: that of the process, or else the cluster's default)")
+        private @Nullable String region;
+
         @Option(names = "--no-backup", description = "Disable daily backups")
         private boolean noBackup;
 
@@ -111,6 +117,9 @@ public final class VolumeCommands {
             body.put("name", name);
             body.put("size_bytes", bytes(size));
             body.put("backup_enabled", !noBackup);
+            if (region != null) {
+                body.put("region", region);
+            }
             if (pool != null) {
                 body.put("pool", pool);
             }

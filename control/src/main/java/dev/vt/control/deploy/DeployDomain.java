@@ -13,6 +13,7 @@ import dev.vt.control.deploy.rollout.DeployFeasibility;
 import dev.vt.control.deploy.rollout.DeployFeature;
 import dev.vt.control.deploy.rollout.DeployGauges;
 import dev.vt.control.deploy.rollout.DeployPolicy;
+import dev.vt.control.deploy.rollout.DeployRegions;
 import dev.vt.control.deploy.rollout.DeployTelemetry;
 import dev.vt.control.deploy.rollout.Deploys;
 import dev.vt.control.framework.resource.Feature;
@@ -21,6 +22,8 @@ import dev.vt.control.iam.user.Users;
 import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.storage.StorageDomain;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /** Wires the deploy domain. */
 public final class DeployDomain {
@@ -51,7 +54,8 @@ public final class DeployDomain {
             AppsDomain apps,
             ComputeDomain compute,
             StorageDomain storage,
-            NetworkDomain network) {
+            NetworkDomain network,
+            Function<String, Map<String, String>> databaseRegions) {
         ServerContext context = cluster.context;
         Deploys deploys = new Deploys(context.state());
         cluster.metrics.beforeScrape(new DeployGauges(cluster.metrics, context.state()));
@@ -68,6 +72,7 @@ public final class DeployDomain {
                 storage.volumes,
                 new DeployFeasibility(
                         context.state(), compute.placement.snapshots(), new SchedulerSettings(cluster.config)),
+                new DeployRegions(compute.placement.regions(), storage.volumes, databaseRegions),
                 compute.placement.statuses(),
                 compute.tasks,
                 apps.images,

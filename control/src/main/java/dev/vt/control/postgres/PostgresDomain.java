@@ -14,6 +14,7 @@ import dev.vt.control.postgres.api.DatabaseFeature;
 import dev.vt.control.postgres.api.TemporaryForks;
 import dev.vt.control.postgres.archive.Archives;
 import dev.vt.control.postgres.database.Databases;
+import dev.vt.control.postgres.lifecycle.DatabaseRegions;
 import dev.vt.control.postgres.lifecycle.Services;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.storage.volumebackup.BackupStores;
@@ -22,6 +23,11 @@ import java.util.List;
 
 /** Wires the postgres domain. */
 public record PostgresDomain(List<Feature> features, TemporaryForks forks) {
+    public static DatabaseRegions regions(ClusterDomain cluster, StorageDomain storage) {
+        return new DatabaseRegions(
+                new Databases(cluster.context.state(), cluster.keys, cluster.context.random()), storage.volumes);
+    }
+
     public static PostgresDomain of(
             ClusterDomain cluster,
             AppsDomain apps,

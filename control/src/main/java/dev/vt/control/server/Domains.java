@@ -35,10 +35,12 @@ import dev.vt.control.iam.principal.CiIssuers;
 import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.postgres.PostgresDomain;
 import dev.vt.control.postgres.database.Databases;
+import dev.vt.control.postgres.lifecycle.DatabaseRegions;
 import dev.vt.control.previews.PreviewsDomain;
 import dev.vt.control.server.browsercli.BrowserCliFeature;
 import dev.vt.control.server.overview.OverviewFeature;
 import dev.vt.control.server.overview.ProblemScanner;
+import dev.vt.control.server.region.RegionFeature;
 import dev.vt.control.sites.SitesDomain;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.storage.backuppolicy.BackupOverview;
@@ -217,7 +219,8 @@ final class Domains {
         all.addAll(pausedDuringRecovery(compute.features()));
         all.addAll(pausedDuringRecovery(storage.features()));
         all.addAll(network.features(options.dns(), options.plainHttp()));
-        DeployFeature deploys = DeployDomain.deploys(cluster, apps, compute, storage, network);
+        DatabaseRegions databases = PostgresDomain.regions(cluster, storage);
+        DeployFeature deploys = DeployDomain.deploys(cluster, apps, compute, storage, network, databases::attachedTo);
         all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, deploys)));
         PostgresDomain postgres = PostgresDomain.of(cluster, apps, compute, storage, deploys, options.dataDir());
         all.addAll(pausedDuringRecovery(postgres.features()));
@@ -234,6 +237,7 @@ final class Domains {
                 storage.volumes,
                 all.stream().flatMap(feature -> feature.endpoints().stream()).toList()));
         all.add(browserCli);
+        all.add(new RegionFeature(cluster, group.isRaft(), fleet, apps, compute, databases));
         all.addAll(BillingDomain.features(cluster));
         all.addAll(alerts.features());
         all.add(new OverviewFeature(cluster.context.state(), apps, iam.directory, overviewSources(all, running)));

@@ -90,7 +90,8 @@ public final class StorageDomain {
                 pools,
                 () -> cluster.config.get().storage(),
                 cluster.store::featureLevel,
-                VolumeJobs::recovery);
+                VolumeJobs::recovery,
+                compute.placement.regions());
         this.jobs = new VolumeJobs(
                 context.state(),
                 volumes,

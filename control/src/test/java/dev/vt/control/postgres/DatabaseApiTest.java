@@ -160,4 +160,18 @@ class DatabaseApiTest {
                         .toString())
                 .contains("invalid_state", "vt postgres standby add main");
     }
+
+    @Test
+    void aRegionWithoutANodeIsRefused() {
+        Shop shop = Shop.on(server);
+        ObjectNode body = Json.object()
+                .put(
+                        "project_id",
+                        create(shop, "main").resource().path("project_id").asText())
+                .put("name", "far")
+                .put("region", "sin");
+
+        assertThat(shop.client().post(shop.org() + "/databases", body).toString())
+                .contains("region sin has no node");
+    }
 }

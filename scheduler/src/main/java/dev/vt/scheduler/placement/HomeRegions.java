@@ -1,9 +1,12 @@
 package dev.vt.scheduler.placement;
 
+import dev.vt.scheduler.view.DesiredState;
+import dev.vt.scheduler.view.InstanceView;
 import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.PlacementRules;
 import dev.vt.scheduler.view.SchedulerConfig;
+import dev.vt.scheduler.view.Snapshot;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +46,20 @@ public final class HomeRegions {
                         .map(node -> Set.of(node.region()))
                         .orElse(Set.of())
                 : Set.of(preferred);
+    }
+
+    /** Returns the allowed regions of a process. Instances that are stopping count only if no other is left. */
+    public static Set<String> of(
+            Snapshot snapshot, SchedulerConfig config, PlacementRules rules, List<InstanceView> instances) {
+        List<InstanceView> running = instances.stream()
+                .filter(instance -> instance.desired() == DesiredState.RUNNING)
+                .toList();
+        Set<String> current = (running.isEmpty() ? instances : running)
+                .stream()
+                        .flatMap(instance -> snapshot.node(instance.nodeId()).stream())
+                        .map(NodeView::region)
+                        .collect(Collectors.toSet());
+        return of(snapshot.nodes(), config, rules, current);
     }
 
     /** Returns the configured region, or else that of the oldest node. */

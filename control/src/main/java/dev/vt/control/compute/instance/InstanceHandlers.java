@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.fleet.node.NodeOutage;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -63,6 +64,7 @@ public final class InstanceHandlers {
         Env env = envs.require(call.org(), call.pathParameter("env_id"));
         return state.read(handle -> {
             Map<String, NodeOutage> outages = NodeOutage.all(handle);
+            Map<String, String> regions = Nodes.regions(handle);
             ListQuery query = ListQuery.of(MEMBERS);
             Instance.shownParameters(outages).forEach(query::bind);
             return query.in(call.org())
@@ -74,7 +76,8 @@ public final class InstanceHandlers {
                     .page(
                             call,
                             handle,
-                            (row, context) -> RecordJson.write(InstanceResponse.of(Instance.of(row), outages, sleep)));
+                            (row, context) ->
+                                    RecordJson.write(InstanceResponse.of(Instance.of(row), regions, outages, sleep)));
         });
     }
 
@@ -113,6 +116,7 @@ public final class InstanceHandlers {
     }
 
     private ObjectNode show(Instance instance) {
-        return RecordJson.write(InstanceResponse.of(instance, state.read(NodeOutage::all), sleep));
+        return RecordJson.write(
+                InstanceResponse.of(instance, state.read(Nodes::regions), state.read(NodeOutage::all), sleep));
     }
 }

@@ -25,6 +25,7 @@ record InstanceResponse(
         @JsonUnwrapped AggregateRow row,
         String processType,
         String nodeId,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String region,
         String driver,
         String isolation,
         String releaseId,
@@ -63,7 +64,8 @@ record InstanceResponse(
             @JsonInclude(ALWAYS) @Nullable String detail,
             Instant since) {}
 
-    static InstanceResponse of(Instance instance, Map<String, NodeOutage> outages, SleepReports sleep) {
+    static InstanceResponse of(
+            Instance instance, Map<String, String> regions, Map<String, NodeOutage> outages, SleepReports sleep) {
         String status = instance.status().word();
         String reasonCode = instance.statusReason() != null ? instance.statusReason() : instance.desiredReason();
         String detail = instance.detail();
@@ -79,6 +81,7 @@ record InstanceResponse(
                 instance.row(),
                 instance.processType(),
                 instance.nodeId(),
+                regions.getOrDefault(instance.nodeId(), ""),
                 instance.driver(),
                 isolation(instance.driver()),
                 instance.releaseId(),

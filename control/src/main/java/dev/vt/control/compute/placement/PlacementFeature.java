@@ -51,6 +51,7 @@ public final class PlacementFeature implements Feature {
     private final NodePlans nodePlans;
     private final EnvMembers members;
     private final VmPlacements vms;
+    private final WorkloadRegions regions;
     private final InstancePlacements instancePlacements;
     private final SnapshotReader snapshots;
     private final TaskInstances tasks;
@@ -94,6 +95,7 @@ public final class PlacementFeature implements Feature {
         SleepReports sleep = new SleepReports(state, heartbeats);
         this.vms = new VmPlacements(state, snapshots, settings, vmLookup, memory, vmNetworks);
         this.instancePlacements = new InstancePlacements(state, snapshots, settings, clock);
+        this.regions = new WorkloadRegions(state, snapshots, settings);
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);
         this.handlers = new PlacementHandlers(envs, statuses, scheduled, sleep);
@@ -116,6 +118,10 @@ public final class PlacementFeature implements Feature {
 
     public InstancePlacements instances() {
         return instancePlacements;
+    }
+
+    public WorkloadRegions regions() {
+        return regions;
     }
 
     public SnapshotReader snapshots() {

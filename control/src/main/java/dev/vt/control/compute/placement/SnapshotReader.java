@@ -30,7 +30,6 @@ import dev.vt.scheduler.view.VolumeView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -206,11 +205,7 @@ public final class SnapshotReader {
             PooledMemory sleepPool) {
         JsonNode inventory = node.inventoryJson();
         String arch = inventory.path("arch").asText();
-        Map<String, String> labels = new HashMap<>(node.labels());
-        labels.putIfAbsent("arch", arch);
-        if (!node.region().isEmpty()) {
-            labels.put("region", node.region());
-        }
+
         List<NodeView.DriverView> drivers = new ArrayList<>();
         inventory.path("drivers").forEach(driver -> drivers.add(driver(driver)));
         return new NodeView(
@@ -223,7 +218,7 @@ public final class SnapshotReader {
                 // Only an operator's fence. A lease fence stops HA VMs, and instances keep using their volumes.
                 node.fenced(),
                 node.drainForced(),
-                labels,
+                node.placementLabels(),
                 arch,
                 drivers,
                 capabilities(inventory),

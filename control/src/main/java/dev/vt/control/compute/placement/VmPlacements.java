@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -108,18 +107,17 @@ public final class VmPlacements {
         });
     }
 
-    /** A VM stays in the region of its last node, even if that node was deleted. */
-    private static Map<String, String> regions(Handle handle, List<VmLookup.Located> vms) {
-        Map<String, Node> nodes = Nodes.byId(
-                handle,
-                vms.stream().flatMap(vm -> Stream.ofNullable(vm.nodeId())).collect(Collectors.toSet()));
+    /** A VM stays in the region of its last node, even if that node was deleted. A new copy starts in that of its source. */
+    private Map<String, String> regions(Handle handle, List<VmLookup.Located> located) {
+        Map<String, String> nodeIds = new HashMap<>();
+        located.forEach(vm -> Optional.ofNullable(vm.nodeId())
+                .or(() -> Optional.ofNullable(vm.sourceId()).flatMap(source -> vms.nodeOf(handle, source)))
+                .ifPresent(nodeId -> nodeIds.put(vm.id(), nodeId)));
+        Map<String, Node> nodes = Nodes.byId(handle, Set.copyOf(nodeIds.values()));
         Map<String, String> regions = new HashMap<>();
-        for (VmLookup.Located vm : vms) {
-            Node node = vm.nodeId() == null ? null : nodes.get(vm.nodeId());
-            if (node != null && !(node.deleted() && node.region().isEmpty())) {
-                regions.put(vm.id(), node.region());
-            }
-        }
+        nodeIds.forEach((vmId, nodeId) -> Optional.ofNullable(nodes.get(nodeId))
+                .flatMap(Node::homeRegion)
+                .ifPresent(region -> regions.put(vmId, region)));
         return regions;
     }
 

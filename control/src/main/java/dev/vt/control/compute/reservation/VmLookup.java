@@ -30,6 +30,7 @@ public interface VmLookup {
      * @param nodeId null if it was never placed
      * @param incomingNodeId the target of its running migration
      * @param running whether it reserves CPU and memory
+     * @param sourceId the VM or template that it is a copy of
      */
     record Located(
             String id,
@@ -38,7 +39,8 @@ public interface VmLookup {
             @Nullable String policy,
             @Nullable String nodeId,
             @Nullable String incomingNodeId,
-            boolean running) {}
+            boolean running,
+            @Nullable String sourceId) {}
 
     /** Returns all VMs that are not deleted, without templates. */
     List<Located> located(Handle handle);

@@ -47,7 +47,8 @@ public final class PlacementVms implements VmLookup {
                             vm.placement().policy(),
                             place == null ? null : place.nodeId(),
                             target(vm),
-                            reservesMemory(vm));
+                            reservesMemory(vm),
+                            vm.definition().sourceId());
                 })
                 .toList();
     }

@@ -50,6 +50,7 @@ public final class DeployFeature implements Feature {
             Secrets secrets,
             Volumes volumes,
             DeployFeasibility feasibility,
+            DeployRegions regions,
             GroupStatuses processes,
             Tasks tasks,
             ImageLookup images,
@@ -60,7 +61,7 @@ public final class DeployFeature implements Feature {
         this.telemetry = telemetry;
         this.policy = policy;
         this.writer = new DeployWriter(
-                deploys, desired, scales, routes, secrets, volumes, feasibility, tasks, registry, policy);
+                deploys, desired, scales, routes, secrets, volumes, feasibility, regions, tasks, registry, policy);
         this.reviewed = new ReviewedDeploys(writer, policy, releases);
         Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);

@@ -6,6 +6,7 @@ import dev.vt.control.storage.volume.VolumeAction;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The changes that a deploy would make.
@@ -51,6 +52,24 @@ record DeployPlan(
         needsSecrets = List.copyOf(needsSecrets);
         weakenings = List.copyOf(weakenings);
         warnings = List.copyOf(warnings);
+    }
+
+    DeployPlan withWarnings(List<String> more) {
+        return new DeployPlan(
+                hash,
+                effectiveHash,
+                changes,
+                sets,
+                removes,
+                clamps,
+                routes,
+                volumes,
+                strategy,
+                previous,
+                needsSecrets,
+                weakenings,
+                Stream.concat(warnings.stream(), more.stream()).toList(),
+                reservationChange);
     }
 
     boolean destructive() {

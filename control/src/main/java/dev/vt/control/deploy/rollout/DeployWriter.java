@@ -72,6 +72,7 @@ final class DeployWriter {
     private final Secrets secrets;
     private final Volumes volumes;
     private final DeployFeasibility feasibility;
+    private final DeployRegions regions;
     private final Tasks tasks;
     private final RegistryContent registry;
     private final DeployPolicy policy;
@@ -84,6 +85,7 @@ final class DeployWriter {
             Secrets secrets,
             Volumes volumes,
             DeployFeasibility feasibility,
+            DeployRegions regions,
             Tasks tasks,
             RegistryContent registry,
             DeployPolicy policy) {
@@ -96,6 +98,7 @@ final class DeployWriter {
         this.secrets = secrets;
         this.volumes = volumes;
         this.feasibility = feasibility;
+        this.regions = regions;
         this.tasks = tasks;
     }
 
@@ -148,13 +151,16 @@ final class DeployWriter {
                 only,
                 rollback);
         Map<String, Integer> replicas = replicas(env, effective, plan);
-        feasibility.require(
-                plan.sets().stream()
-                        .filter(name -> replicas.getOrDefault(name, 0) > 0)
-                        .flatMap(name -> effective.process(name).stream())
-                        .toList(),
-                images);
-        return plan;
+        List<ProcessSpec> running = plan.sets().stream()
+                .filter(name -> replicas.getOrDefault(name, 0) > 0)
+                .flatMap(name -> effective.process(name).stream())
+                .toList();
+        feasibility.require(running, images);
+        // After a volume has moved, a rollback follows it.
+        if (!rollback) {
+            regions.requireVolumesInPlace(env.id(), running);
+        }
+        return plan.withWarnings(regions.warnings(env.id(), running));
     }
 
     boolean needsApproval(Env env) {

@@ -97,6 +97,21 @@ public record Node(
         }
     }
 
+    /** Returns the region in which the data of this node must stay. A deleted node without a region binds nothing. */
+    public Optional<String> homeRegion() {
+        return deleted() && region.isEmpty() ? Optional.empty() : Optional.of(region);
+    }
+
+    /** Returns the labels that placement rules see, which include {@code arch} and {@code region}. */
+    public Map<String, String> placementLabels() {
+        Map<String, String> all = new TreeMap<>(labels);
+        all.putIfAbsent("arch", inventoryJson.path("arch").asText());
+        if (!region.isEmpty()) {
+            all.put("region", region);
+        }
+        return all;
+    }
+
     public String id() {
         return row.id();
     }

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /** A node that does not report to the servers. The last reported status of its workloads may no longer be true. */
@@ -53,15 +55,24 @@ public record NodeOutage(String nodeId, String nodeName, Kind kind) {
         };
     }
 
-    /** Returns one condition per unhealthy node. An operator revoked a revoked node, so it needs no attention. */
+    /** Returns one condition per unreachable region and per other unhealthy node. An operator revoked a revoked node, so it needs no attention. */
     public static List<ClusterCondition> conditions(Handle handle) {
-        return all(handle).values().stream()
+        List<Node> nodes = Nodes.all(handle);
+        Set<String> unreachable = RegionOutages.unreachable(nodes);
+        Stream<ClusterCondition> regions = unreachable.stream()
+                .map(region -> new ClusterCondition(
+                        RegionOutages.REASON,
+                        "region " + region + " is unreachable; to see what depends on it: vt regions impact " + region,
+                        null));
+        Stream<ClusterCondition> others = nodes.stream()
+                .filter(node -> !(node.cutOff() && unreachable.contains(node.region())))
+                .flatMap(node -> of(node).stream())
                 .filter(outage -> outage.kind != Kind.REVOKED)
                 .map(outage -> new ClusterCondition(
                         outage.reasonCode(),
                         outage.describe() + "; to see what depends on it: vt nodes impact " + outage.nodeName,
-                        outage.nodeId))
-                .toList();
+                        outage.nodeId));
+        return Stream.concat(regions, others).toList();
     }
 
     /** Returns {@code node_suspect}, {@code node_offline}, {@code node_fenced} or {@code node_revoked}. */

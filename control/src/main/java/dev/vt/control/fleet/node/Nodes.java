@@ -76,6 +76,13 @@ public final class Nodes {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
+    /** Returns the region of each node that has one, by id, including deleted nodes. */
+    public static Map<String, String> regions(Handle handle) {
+        return handle.createQuery("SELECT id, region FROM nodes WHERE region <> ''")
+                .map((row, context) -> Map.entry(row.getString("id"), row.getString("region")))
+                .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
+    }
+
     /** Finds the undeleted node with this WireGuard key. */
     public Optional<Node> findByWireguardKey(String publicKey) {
         return state.read(handle -> handle.createQuery(

@@ -17,6 +17,7 @@ public record Subject(Kind kind, @Nullable String id, String name, Owner owner) 
     /** The type of the resource. */
     public enum Kind {
         CLUSTER,
+        REGION,
         SERVER,
         NODE,
         EDGE,

@@ -93,8 +93,10 @@ public final class DatabaseFeature implements Feature {
                                 ITEM + "/standby",
                                 WRITE,
                                 call -> databases.setStandby(call, true))
-                        .withSignature(
-                                signature("Add a synchronous standby with automatic failover", Kind.UPDATE, null))
+                        .withSignature(signature(
+                                "Add a synchronous standby with automatic failover",
+                                Kind.UPDATE,
+                                DatabaseHandlers.AddStandby.class))
                         .audited(),
                 Endpoint.delete(
                                 "databases.remove_standby",

@@ -37,6 +37,7 @@ import dev.vt.control.postgres.lifecycle.Services;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.kernel.RegionName;
 import dev.vt.manifest.Sizes;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +66,18 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
             Long diskBytes,
 
             @Doc("Whether to run a synchronous standby on another node.") @OmitEmpty
-            boolean standby) {}
+            boolean standby,
+
+            @Doc("The default is the cluster's default region.")
+            @Text(max = 32, pattern = "^" + RegionName.PATTERN + "$")
+            @Nullable
+            String region) {}
+
+    record AddStandby(
+            @Doc("The default is the region of the primary. In another one, every commit waits for a round trip.")
+            @Text(max = 32, pattern = "^" + RegionName.PATTERN + "$")
+            @Nullable
+            String region) {}
 
     record Resize(
             @Range(min = MIN_MEMORY, max = MAX_SIZE) @Nullable
@@ -118,15 +130,16 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
         long disk = wholeMebibytes(requireNonNullElse(body.diskBytes(), DEFAULT_DISK));
         return views.mutate(call, draft -> {
             Project project = new Projects(services.context().state()).require(call.org(), body.projectId());
+            String region = body.region() == null ? "" : views.requireRegion(body.region());
             if (body.standby()) {
-                requireTwoNodes();
+                requireTwoNodes(region.isEmpty() ? services.volumes().defaultRegion() : region);
             }
             ReleaseImages images = resolve(call, reference, memory, disk);
             DatabaseViews.audit(
                     draft,
                     call,
-                    new Creation(project, body.name(), images, memory, disk, null, false)
-                            .addTo(draft, services, body.standby()));
+                    new Creation(project, body.name(), images, memory, disk, null, false, region)
+                            .addTo(draft, services, body.standby(), ""));
         });
     }
 
@@ -151,7 +164,19 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                 return;
             }
             new Members(services, database).grow(draft, disk);
-            update(call, draft, database, images(database), memory, disk, old.standby());
+            update(
+                    call,
+                    draft,
+                    database,
+                    images(database),
+                    new Database.Spec(
+                            old.releaseId(),
+                            old.image(),
+                            memory,
+                            disk,
+                            old.standby(),
+                            old.region(),
+                            old.standbyRegion()));
         });
     }
 
@@ -181,7 +206,7 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                         "vt postgres upgrade " + database.name() + " --image "
                                 + wanted.app().imageRef() + " --as " + database.name() + "-" + to.orElse("new"));
             }
-            update(call, draft, database, wanted, old.memoryBytes(), old.diskBytes(), old.standby());
+            update(call, draft, database, wanted, old);
         });
     }
 
@@ -201,28 +226,58 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
         Database.Origin origin = new Database.Origin(source.id(), draft.now(), true, false, false);
         Creation.copyOf(services, source, name, origin, views.isProtected(source))
                 .with(images)
-                .addTo(draft, services, source.spec().standby());
+                .addTo(
+                        draft,
+                        services,
+                        source.spec().standby(),
+                        source.spec().standby()
+                                        && !source.spec().standbyRegion().isEmpty()
+                                ? services.regions().forStandby(source)
+                                : "");
         DatabaseViews.audit(draft, call, source.id());
     }
 
     Reply setStandby(Call call, boolean wanted) {
+        String asked = wanted && call.bodyBytes().length > 0
+                ? RequestReader.read(call.bodyObject(), AddStandby.class).region()
+                : null;
         return views.mutate(call, draft -> {
             Database database = running(views.changeable(call, "changing the standby"));
             Database.Spec old = database.spec();
             draft.resource(database.id());
             if (wanted == old.standby()) {
+                if (asked != null && !asked.equals(services.regions().forStandby(database))) {
+                    throw DatabaseViews.refusal(
+                            ErrorCode.INVALID_STATE,
+                            "database " + database.name() + " already has a standby, in another region",
+                            "vt postgres standby remove " + database.name());
+                }
                 return;
             }
-            if (wanted) {
-                requireTwoNodes();
+            String region = services.regions().ofPrimary(database);
+            String apart = asked == null || asked.equals(region) ? "" : views.requireRegion(asked);
+            if (wanted && apart.isEmpty()) {
+                requireTwoNodes(region);
             }
-            update(call, draft, database, images(database), old.memoryBytes(), old.diskBytes(), wanted);
+            update(
+                    call,
+                    draft,
+                    database,
+                    images(database),
+                    new Database.Spec(
+                            old.releaseId(), old.image(), old.memoryBytes(), old.diskBytes(), wanted, region, apart));
         });
     }
 
-    private void requireTwoNodes() {
-        if (services.nodes().all().size() < 2) {
-            throw DatabaseViews.refusal(ErrorCode.NODE_NOT_ELIGIBLE, "a standby needs a second node", "vt nodes list");
+    private void requireTwoNodes(String region) {
+        if (services.nodes().all().stream()
+                        .filter(node -> node.region().equals(region))
+                        .count()
+                < 2) {
+            throw DatabaseViews.refusal(
+                    ErrorCode.NODE_NOT_ELIGIBLE,
+                    "a standby needs a second node" + (region.isEmpty() ? "" : " in region " + region),
+                    "vt nodes list");
         }
     }
 
@@ -256,9 +311,10 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                 .images();
     }
 
-    /** The leader restarts the members that need it. */
-    private void update(
-            Call call, Draft draft, Database database, ReleaseImages images, long memory, long disk, boolean standby) {
+    /** Stores the settings with a new release of the images. The leader restarts the members that need it. */
+    private void update(Call call, Draft draft, Database database, ReleaseImages images, Database.Spec wanted) {
+        long memory = wanted.memoryBytes();
+        long disk = wanted.diskBytes();
         AppsDomain apps = services.apps();
         Release release = apps.releases.create(
                 draft,
@@ -272,8 +328,14 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                         release,
                         database.replication().primary()));
         Databases.edit(draft, database)
-                .update(new DatabaseEvent.Updated(
-                        new Database.Spec(release.id(), images.app().imageRef(), memory, disk, standby)));
+                .update(new DatabaseEvent.Updated(new Database.Spec(
+                        release.id(),
+                        images.app().imageRef(),
+                        memory,
+                        disk,
+                        wanted.standby(),
+                        wanted.region(),
+                        wanted.standbyRegion())));
         DatabaseViews.audit(draft, call, database.id());
     }
 

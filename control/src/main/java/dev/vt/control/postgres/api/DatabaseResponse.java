@@ -3,6 +3,7 @@ package dev.vt.control.postgres.api;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.fleet.node.Node;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
@@ -49,6 +50,7 @@ record DatabaseResponse(
         String instanceId,
 
         @Doc("The node of the primary.") @Nullable String node,
+        @Doc("The region of the primary.") @OmitEmpty String region,
         @Nullable StandbyResponse standby,
         List<Attachment> attachments,
         Backup backup,
@@ -91,8 +93,8 @@ record DatabaseResponse(
 
             @Nullable String error) {}
 
-    /** The names of the nodes that have the members. */
-    record Nodes(@Nullable String primary, @Nullable String standby) {}
+    /** The nodes that have the members. */
+    record Nodes(@Nullable Node primary, @Nullable Node standby) {}
 
     /** Pure. */
     static DatabaseResponse of(
@@ -127,7 +129,8 @@ record DatabaseResponse(
                 server.map(Observation.Server::freeBytes).orElse(null),
                 Database.APP_PREFIX + database.name(),
                 instanceId,
-                nodes.primary(),
+                nodes.primary() == null ? null : nodes.primary().name(),
+                nodes.primary() == null ? "" : nodes.primary().region(),
                 StandbyResponse.of(database, seen, nodes.standby(), now),
                 database.clients().attachments().stream()
                         .map(each -> new Attachment(each.envId(), each.variable(), roles.contains(each.role())))

@@ -3,7 +3,6 @@ package dev.vt.control.postgres.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.compute.instance.Instance;
-import dev.vt.control.fleet.node.Node;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.Refusals;
@@ -21,6 +20,8 @@ import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Builds responses, and finds the database of a request. Thread-safe. */
@@ -39,11 +40,8 @@ record DatabaseViews(Services services) {
         Members members = new Members(services, database);
         Replication state = database.replication();
         return new DatabaseResponse.Nodes(
-                members.node(state.primary()).map(Node::name).orElse(null),
-                Optional.ofNullable(state.standby())
-                        .flatMap(members::node)
-                        .map(Node::name)
-                        .orElse(null));
+                members.node(state.primary()).orElse(null),
+                Optional.ofNullable(state.standby()).flatMap(members::node).orElse(null));
     }
 
     ObjectNode json(Database database) {
@@ -112,6 +110,22 @@ record DatabaseViews(Services services) {
                                 .find(database.org(), each.envId())
                                 .filter(Env::guarded)
                                 .isPresent());
+    }
+
+    /** Returns the region if it has a node. */
+    String requireRegion(String region) {
+        Set<String> known = new TreeSet<>();
+        services.nodes().all().forEach(node -> known.add(node.region()));
+        known.remove("");
+        if (!known.contains(region)) {
+            throw refusal(
+                    ErrorCode.NODE_NOT_ELIGIBLE,
+                    "region " + region + " has no node",
+                    known.isEmpty()
+                            ? "omit the region; the cluster has none"
+                            : "choose one of " + String.join(", ", known));
+        }
+        return region;
     }
 
     /** Runs a mutation and responds with the draft's database. */

@@ -18,6 +18,7 @@ import dev.vt.control.postgres.lifecycle.Creation;
 import dev.vt.control.postgres.lifecycle.Drills;
 import dev.vt.control.postgres.lifecycle.Services;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.RegionName;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -44,7 +45,12 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
             boolean current,
 
             @Doc("SQL that runs as one transaction before any client can connect; at most 64 KiB.") @Nullable
-            String scrubSql)
+            String scrubSql,
+
+            @Doc("The default is the region of the source.")
+            @Text(max = 32, pattern = "^" + RegionName.PATTERN + "$")
+            @Nullable
+            String region)
             implements RequestReader.Rules {
         @Override
         public void check(Checks checks) {
@@ -95,13 +101,14 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
                         "vt postgres restore " + source.id() + " --as " + body.name());
             }
             boolean guarded = views.isProtected(source) && body.scrubSql() == null;
-            String id = Creation.copyOf(
-                            services,
-                            source,
-                            body.name(),
-                            new Database.Origin(source.id(), time, false, false, false),
-                            guarded)
-                    .addTo(draft, services);
+            Creation copy = Creation.copyOf(
+                    services,
+                    source,
+                    body.name(),
+                    new Database.Origin(source.id(), time, false, false, false),
+                    guarded);
+            String id =
+                    (body.region() == null ? copy : copy.in(views.requireRegion(body.region()))).addTo(draft, services);
             if (body.scrubSql() != null) {
                 services.databases().putScrub(draft, id, body.scrubSql());
             }

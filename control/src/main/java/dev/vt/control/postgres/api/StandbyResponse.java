@@ -1,6 +1,8 @@
 package dev.vt.control.postgres.api;
 
+import dev.vt.control.fleet.node.Node;
 import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.Observation;
@@ -21,6 +23,7 @@ record StandbyResponse(
         String detail,
 
         @Nullable String node,
+        @OmitEmpty String region,
 
         @Doc("The WAL that it has not stored yet. Absent unless it is connected.") @Nullable
         Long lagBytes,
@@ -36,7 +39,7 @@ record StandbyResponse(
     }
 
     /** Returns null if the database neither has nor should have one. Pure. */
-    static @Nullable StandbyResponse of(Database database, Observation seen, @Nullable String node, Instant now) {
+    static @Nullable StandbyResponse of(Database database, Observation seen, @Nullable Node node, Instant now) {
         Topology topology = database.topology();
         if (database.phase() == Database.Phase.DELETING
                 || (!database.spec().standby() && topology.state().standby() == null)) {
@@ -56,7 +59,8 @@ record StandbyResponse(
         return new StandbyResponse(
                 database.spec().standby() ? status : Status.REMOVING,
                 detail.isEmpty() ? null : detail,
-                node,
+                node == null ? null : node.name(),
+                node == null ? "" : node.region(),
                 standby.map(Observation.Standby::lagBytes).orElse(null),
                 topology.inSyncUntil());
     }

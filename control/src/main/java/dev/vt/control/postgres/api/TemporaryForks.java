@@ -102,7 +102,14 @@ public final class TemporaryForks {
         Creation copy = Creation.copyOf(
                 services, source, namePrefix + "-" + unique.substring(unique.length() - SUFFIX_LENGTH), origin, false);
         String id = new Creation(
-                        copy.project(), copy.name(), copy.images(), memoryBytes, copy.diskBytes(), origin, false)
+                        copy.project(),
+                        copy.name(),
+                        copy.images(),
+                        memoryBytes,
+                        copy.diskBytes(),
+                        origin,
+                        false,
+                        copy.region())
                 .addTo(draft, services);
         if (!scrubSql.isEmpty()) {
             services.databases().putScrub(draft, id, scrubSql);

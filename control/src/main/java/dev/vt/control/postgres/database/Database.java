@@ -80,13 +80,20 @@ public record Database(
         DELETING
     }
 
-    /** The release that runs it, what that release contains, and whether it should have a standby. */
+    /**
+     * The release that runs it, what that release contains, and whether it should have a standby.
+     *
+     * @param region where its first member is created; empty for the cluster's default. After that, its volumes decide
+     * @param standbyRegion empty unless its members are to be in two regions, this one and {@code region}
+     */
     public record Spec(
             @Schema.Id("rel") String releaseId,
             String image,
             long memoryBytes,
             long diskBytes,
-            @OmitEmpty boolean standby) {}
+            @OmitEmpty boolean standby,
+            @OmitEmpty String region,
+            @OmitEmpty String standbyRegion) {}
 
     /** The database and the time that a copy is restored from. */
     @Ref("DatabaseOrigin")

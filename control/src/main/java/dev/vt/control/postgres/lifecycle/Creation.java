@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A request for a new database. One batch creates it with its app, environment and release; {@link Provisioning} does the rest.
  *
  * @param origin null for an empty database
+ * @param region empty for the cluster's default
  */
 public record Creation(
         Project project,
@@ -30,8 +31,9 @@ public record Creation(
         long memoryBytes,
         long diskBytes,
         Database.@Nullable Origin origin,
-        boolean guarded) {
-    /** Returns the request for a copy with the source's project, image and sizes. */
+        boolean guarded,
+        String region) {
+    /** Returns the request for a copy with the source's project, image, sizes and region. */
     public static Creation copyOf(
             Services services, Database source, String name, Database.Origin origin, boolean guarded) {
         return new Creation(
@@ -45,19 +47,24 @@ public record Creation(
                 source.spec().memoryBytes(),
                 source.spec().diskBytes(),
                 origin,
-                guarded);
+                guarded,
+                services.regions().ofPrimary(source));
     }
 
     public Creation with(ReleaseImages other) {
-        return new Creation(project, name, other, memoryBytes, diskBytes, origin, guarded);
+        return new Creation(project, name, other, memoryBytes, diskBytes, origin, guarded, region);
+    }
+
+    public Creation in(String otherRegion) {
+        return new Creation(project, name, images, memoryBytes, diskBytes, origin, guarded, otherRegion);
     }
 
     /** Adds a database without a standby, and returns its id. */
     public String addTo(Draft draft, Services services) {
-        return addTo(draft, services, false);
+        return addTo(draft, services, false, "");
     }
 
-    public String addTo(Draft draft, Services services, boolean standby) {
+    public String addTo(Draft draft, Services services, boolean standby, String standbyRegion) {
         Edit<DatabaseEvent> edit = Database.TYPE
                 .add(draft, DatabaseEvent.CODEC, project.owner(), name)
                 .claimName();
@@ -72,7 +79,8 @@ public record Creation(
         Managed.mark(draft, envId, edit.key());
         services.databases()
                 .putKey(draft, id, DatabaseKey.generate(services.context().random()));
-        Database.Spec spec = new Database.Spec(release.id(), images.app().imageRef(), memoryBytes, diskBytes, standby);
+        Database.Spec spec = new Database.Spec(
+                release.id(), images.app().imageRef(), memoryBytes, diskBytes, standby, region, standbyRegion);
         edit.create(new DatabaseEvent.Created(name, appId, envId, spec, origin, guarded));
         return id;
     }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -156,6 +157,11 @@ public final class Members {
     }
 
     void deploy(String member) {
+        String region = database.spec().region();
+        if (volumes.isEmpty() && !region.isEmpty()) {
+            change(draft -> services.volumes()
+                    .createApart(draft, env(), release(database.spec().releaseId()), member, region, Set.of()));
+        }
         if (!desiredRelease(member).equals(Optional.of(database.spec().releaseId()))) {
             change(draft -> services.deploy()
                     .startProcess(draft, env(), release(database.spec().releaseId()), member));
@@ -174,6 +180,7 @@ public final class Members {
                         env(),
                         release(database.spec().releaseId()),
                         member,
+                        services.regions().forStandby(database),
                         node(state.primary()).map(Node::id).stream().collect(Collectors.toSet()));
         Databases.changeTopology(draft, database, state.withStandby(member), null);
     }

@@ -48,6 +48,10 @@ public record Services(
         GroupStatuses processes,
         InstanceCommands commands,
         Volumes volumes) {
+    public DatabaseRegions regions() {
+        return new DatabaseRegions(databases, volumes);
+    }
+
     Instant now() {
         return context.clock().instant();
     }

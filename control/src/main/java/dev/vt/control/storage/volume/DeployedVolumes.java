@@ -24,6 +24,7 @@ final class DeployedVolumes {
     private final VolumeWriter writer;
     private final Map<String, Choice.Home> homes = new TreeMap<>();
     private final Map<String, Volume> made = new TreeMap<>();
+    private @Nullable String region;
 
     DeployedVolumes(Volumes volumes, Draft draft, Env env, Volumes.Deployed deployed, String appName) {
         this.volumes = volumes;
@@ -35,8 +36,10 @@ final class DeployedVolumes {
                 volumes, draft, Objects.requireNonNull(env.row().orgId()), deployed.deployId());
     }
 
-    void exclude(Set<String> nodeIds) {
-        writer.exclude(nodeIds);
+    /** Overrides the regions of the processes. */
+    void restrict(String only, Set<String> excludedNodes) {
+        region = only;
+        writer.exclude(excludedNodes);
     }
 
     void apply(List<VolumeAction> actions) {
@@ -84,7 +87,8 @@ final class DeployedVolumes {
             Wanted wanted = deployed.manifest()
                     .process(process)
                     .map(spec -> wanted(spec, size, home))
-                    .orElse(Wanted.anywhere(size));
+                    .orElseGet(
+                            () -> Wanted.anywhere(size).within(volumes.regions().byDefault()));
             writer.place(wanted).ifPresent(found -> homes.put(process, found));
         });
     }
@@ -96,11 +100,14 @@ final class DeployedVolumes {
 
     private Wanted wanted(ProcessSpec process, long size, @Nullable String home) {
         return new Wanted(
-                size,
-                home,
-                deployed.images().of(process.name()).image().architectures(),
-                process.resources().memoryBytes(),
-                process.placement().require().stream().map(LabelTerm::parse).toList());
+                        size,
+                        home,
+                        deployed.images().of(process.name()).image().architectures(),
+                        process.resources().memoryBytes(),
+                        process.placement().require().stream()
+                                .map(LabelTerm::parse)
+                                .toList())
+                .within(region == null ? volumes.regions().of(env.id(), process) : Set.of(region));
     }
 
     private void create(VolumeAction.Create create) {

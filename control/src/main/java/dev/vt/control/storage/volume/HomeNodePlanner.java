@@ -4,10 +4,12 @@ import dev.vt.control.storage.pool.StoragePool;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.manifest.Sizes;
+import dev.vt.scheduler.placement.HomeRegions;
 import dev.vt.scheduler.view.LabelTerm;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ final class HomeNodePlanner {
     record Candidate(
             String nodeId,
             boolean acceptsWork,
+            String region,
             String arch,
             Map<String, String> labels,
             long memoryBytes,
@@ -38,6 +41,7 @@ final class HomeNodePlanner {
             return new Candidate(
                     nodeId,
                     acceptsWork,
+                    region,
                     arch,
                     labels,
                     memoryBytes,
@@ -81,6 +85,7 @@ final class HomeNodePlanner {
      * @param memoryBytes the memory of one instance of the process
      * @param require the label terms of the process's placement
      * @param pool the name of the required pool; null for any
+     * @param regions the allowed regions unless a node is required; empty for any
      */
     record Wanted(
             long sizeBytes,
@@ -88,10 +93,12 @@ final class HomeNodePlanner {
             List<String> architectures,
             long memoryBytes,
             List<LabelTerm> require,
-            @Nullable String pool) {
+            @Nullable String pool,
+            Set<String> regions) {
         Wanted {
             architectures = List.copyOf(architectures);
             require = List.copyOf(require);
+            regions = Set.copyOf(regions);
         }
 
         Wanted(
@@ -100,11 +107,15 @@ final class HomeNodePlanner {
                 List<String> architectures,
                 long memoryBytes,
                 List<LabelTerm> require) {
-            this(sizeBytes, nodeId, architectures, memoryBytes, require, null);
+            this(sizeBytes, nodeId, architectures, memoryBytes, require, null, Set.of());
         }
 
         Wanted inPool(@Nullable String name) {
-            return new Wanted(sizeBytes, nodeId, architectures, memoryBytes, require, name);
+            return new Wanted(sizeBytes, nodeId, architectures, memoryBytes, require, name, regions);
+        }
+
+        Wanted within(Set<String> allowed) {
+            return new Wanted(sizeBytes, nodeId, architectures, memoryBytes, require, pool, allowed);
         }
 
         boolean allows(Pool candidate) {
@@ -148,7 +159,11 @@ final class HomeNodePlanner {
             return new Choice.None(Problem.of(
                             ErrorCode.NODE_NOT_ELIGIBLE,
                             wanted.nodeId() == null
-                                    ? "no node can take the volume: a node must be active and online, and match the"
+                                    ? "no node "
+                                            + (wanted.regions().isEmpty()
+                                                    ? ""
+                                                    : HomeRegions.describe(wanted.regions()) + " ")
+                                            + "can take the volume: a node must be active and online, and match the"
                                             + " process's placement, architecture and memory"
                                     : "node " + wanted.nodeId() + " cannot take the volume")
                     .withHint("vt nodes list"));
@@ -175,6 +190,9 @@ final class HomeNodePlanner {
         return node.acceptsWork()
                 && node.pools().stream().anyMatch(pool -> !pool.degraded() && wanted.allows(pool))
                 && (wanted.nodeId() == null || wanted.nodeId().equals(node.nodeId()))
+                && (wanted.nodeId() != null
+                        || wanted.regions().isEmpty()
+                        || wanted.regions().contains(node.region()))
                 && (wanted.architectures().isEmpty() || wanted.architectures().contains(node.arch()))
                 && node.memoryBytes() >= wanted.memoryBytes()
                 && wanted.require().stream().allMatch(term -> term.holds(node.labels()));

@@ -25,6 +25,7 @@ import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
+import dev.vt.kernel.RegionName;
 import dev.vt.manifest.Sizes;
 import dev.vt.scheduler.view.LabelTerm;
 import java.util.List;
@@ -45,6 +46,7 @@ final class VolumeHandlers {
             @Nullable String name,
             @Nullable Long sizeBytes,
             @Nullable Boolean backupEnabled,
+            @Nullable String region,
             @Nullable String pool,
             @Nullable String envId,
             @Nullable String processType,
@@ -131,6 +133,11 @@ final class VolumeHandlers {
                         "/mount_path",
                         "must be given together with process_type")
                 .that(body.processType() == null || body.envId() != null, "/env_id", "is required to attach the volume")
+                .that(body.region() == null || RegionName.isValid(body.region()), "/region", RegionName.RULE)
+                .that(
+                        body.region() == null || body.processType() == null,
+                        "/region",
+                        "cannot be given with process_type; the process decides the region")
                 .that(body.processType() != null || body.readOnly() == null, "/read_only", "requires process_type");
         checks.done();
         return mutations.run(
@@ -192,7 +199,9 @@ final class VolumeHandlers {
         long size = Objects.requireNonNull(body.sizeBytes());
         String processType = body.processType();
         if (env.isEmpty() || processType == null) {
-            return Wanted.anywhere(size).inPool(body.pool());
+            return Wanted.anywhere(size)
+                    .inPool(body.pool())
+                    .within(body.region() == null ? volumes.regions().byDefault() : Set.of(body.region()));
         }
         String home = volumes.neighbours(volumes.attachments(env.get().id()), processType).stream()
                 .map(AttachmentDecider.Neighbour::homeNodeId)
@@ -205,13 +214,18 @@ final class VolumeHandlers {
     Wanted wanted(Env env, String processType, long size, @Nullable String nodeId) {
         return desired.process(env, processType)
                 .map(process -> new Wanted(
-                        size,
-                        nodeId,
-                        process.release().images().of(processType).image().architectures(),
-                        process.spec().resources().memoryBytes(),
-                        process.spec().placement().require().stream()
-                                .map(LabelTerm::parse)
-                                .toList()))
+                                size,
+                                nodeId,
+                                process.release()
+                                        .images()
+                                        .of(processType)
+                                        .image()
+                                        .architectures(),
+                                process.spec().resources().memoryBytes(),
+                                process.spec().placement().require().stream()
+                                        .map(LabelTerm::parse)
+                                        .toList())
+                        .within(volumes.regions().of(env.id(), process.spec())))
                 .orElse(new Wanted(size, nodeId, List.of(), 0, List.of()));
     }
 

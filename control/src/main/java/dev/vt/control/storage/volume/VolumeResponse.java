@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 record VolumeResponse(
         @JsonUnwrapped AggregateRow row,
         @JsonUnwrapped VolumeDefinition definition,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String region,
         VolumeStatus status,
         @JsonInclude(ALWAYS) @Nullable String reasonCode,
         @JsonInclude(ALWAYS) @Nullable String detail,
@@ -35,13 +36,14 @@ record VolumeResponse(
     }
 
     /** @param hold how long the data of a deleted volume is retained */
-    static VolumeResponse of(Volume volume, Duration hold, JsonNode recovery) {
+    static VolumeResponse of(Volume volume, String region, Duration hold, JsonNode recovery) {
         Instant deletedAt = volume.row().deletedAt();
         boolean held = volume.state() instanceof VolumeState.Held;
         Attachment attachment = volume.attachment();
         return new VolumeResponse(
                 volume.row(),
                 volume.definition(),
+                region,
                 held ? VolumeStatus.DELETING : volume.status(),
                 volume.reasonCode(),
                 volume.detail(),

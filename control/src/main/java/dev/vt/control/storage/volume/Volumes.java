@@ -7,6 +7,7 @@ import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.instance.Instances;
+import dev.vt.control.compute.placement.WorkloadRegions;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;
@@ -26,7 +27,6 @@ import dev.vt.manifest.EffectiveManifest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +51,7 @@ public final class Volumes {
     private final Supplier<StorageSection> config;
     private final IntSupplier featureLevel;
     private final Recovery recovery;
+    private final WorkloadRegions regions;
 
     public Volumes(
             StateReader state,
@@ -58,7 +59,9 @@ public final class Volumes {
             Pools pools,
             Supplier<StorageSection> config,
             IntSupplier featureLevel,
-            Recovery recovery) {
+            Recovery recovery,
+            WorkloadRegions regions) {
+        this.regions = regions;
         this.state = state;
         this.instances = instances;
         this.pools = pools;
@@ -213,8 +216,7 @@ public final class Volumes {
 
     private static HomeNodePlanner.Candidate candidate(Node node, NodePools own) {
         String arch = node.inventory().arch();
-        Map<String, String> labels = new HashMap<>(node.labels());
-        labels.putIfAbsent("arch", arch);
+
         List<HomeNodePlanner.Pool> pools = own.pools().stream()
                 .filter(pool -> pool.state() != StoragePool.State.PENDING)
                 .map(pool -> new HomeNodePlanner.Pool(
@@ -228,7 +230,13 @@ public final class Volumes {
                         own.isAutomatic(pool)))
                 .toList();
         return new HomeNodePlanner.Candidate(
-                node.id(), own.acceptsWork(), arch, labels, node.allocatable().memoryBytes(), pools);
+                node.id(),
+                own.acceptsWork(),
+                node.region(),
+                arch,
+                node.placementLabels(),
+                node.allocatable().memoryBytes(),
+                pools);
     }
 
     /** Returns what the volumes of each pool have allocated. */
@@ -265,8 +273,29 @@ public final class Volumes {
     }
 
     ObjectNode json(Handle handle, Volume volume) {
-        return RecordJson.write(
-                VolumeResponse.of(volume, config.get().undeleteWithin(), recovery.of(handle, volume.id())));
+        return RecordJson.write(VolumeResponse.of(
+                volume,
+                home(handle, volume).map(Node::region).orElse(""),
+                config.get().undeleteWithin(),
+                recovery.of(handle, volume.id())));
+    }
+
+    /** Returns the region of a new volume that names none; empty in a cluster without regions. */
+    public String defaultRegion() {
+        return regions.byDefault().stream().findFirst().orElse("");
+    }
+
+    WorkloadRegions regions() {
+        return regions;
+    }
+
+    /** Returns the region in which the volume's data must stay; the empty string if its node has none. */
+    public Optional<String> region(Volume volume) {
+        return state.read(handle -> home(handle, volume)).flatMap(Node::homeRegion);
+    }
+
+    private static Optional<Node> home(Handle handle, Volume volume) {
+        return Nodes.find(handle, volume.definition().homeNodeId());
     }
 
     StorageSection settings() {
@@ -349,11 +378,15 @@ public final class Volumes {
             long sizeBytes,
             String fsUuid,
             String restoreId,
+            String sourceId,
             @Nullable String nodeId) {
+        Set<String> allowed = nodeId != null || regions.byDefault().isEmpty()
+                ? Set.of()
+                : find(sourceId).flatMap(this::region).map(Set::of).orElseGet(regions::byDefault);
         String id = draft.newId("vol");
         VolumeWriter writer = new VolumeWriter(this, draft, Objects.requireNonNull(owner.orgId()), restoreId);
         Optional<HomeNodePlanner.Choice.Home> home =
-                writer.place(new HomeNodePlanner.Wanted(sizeBytes, nodeId, List.of(), 0, List.of()));
+                writer.place(new HomeNodePlanner.Wanted(sizeBytes, nodeId, List.of(), 0, List.of()).within(allowed));
         Optional<CreatedVolume> made = home.filter(found -> writer.create(
                         id,
                         owner,
@@ -476,15 +509,16 @@ public final class Volumes {
                 .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
     }
 
-    /** Adds the volumes of a process before its first deploy, on none of the excluded nodes. */
-    public void createApart(Draft draft, Env env, Release release, String process, Set<String> excludedNodes) {
+    /** Adds the volumes of a process before its first deploy, in a region and on none of the excluded nodes. */
+    public void createApart(
+            Draft draft, Env env, Release release, String process, String region, Set<String> excludedNodes) {
         EffectiveManifest manifest = release.manifest().effective(env.name());
         List<VolumeAction> actions = VolumePlanner.plan(
                         manifest, present(env.id()), new VolumePlanner.Scope(Set.of(process), false, false))
                 .actions();
         DeployedVolumes added = new DeployedVolumes(
                 this, draft, env, new Deployed(manifest, release.images(), Map.of(), release.id()), appName(env));
-        added.exclude(excludedNodes);
+        added.restrict(region, excludedNodes);
         added.apply(
                 actions.stream().filter(VolumeAction.Create.class::isInstance).toList());
     }

@@ -203,12 +203,19 @@ public final class VolumeJobs {
     /**
      * Starts to restore a backup into a new volume. Returns empty if the draft is refused.
      *
-     * @param nodeId the node for the new volume; null for the one with the most free space
+     * @param nodeId the node for the new volume; null for the one with the most free space in the region of the original
      */
     Optional<Volumes.CreatedVolume> restore(
             Draft draft, Backup backup, String restoreId, String name, @Nullable String nodeId) {
         Optional<Volumes.CreatedVolume> made = volumes.forRestore(
-                draft, backup.owner(), name, backup.volumeSize(), backup.fsUuid(), restoreId, nodeId);
+                draft,
+                backup.owner(),
+                name,
+                backup.volumeSize(),
+                backup.fsUuid(),
+                restoreId,
+                backup.created().volumeId(),
+                nodeId);
         made.ifPresent(volume -> {
             AggregateKey key = Restore.key(restoreId);
             draft.expect(key, 0).expect(backup.key(), backup.row().resourceVersion());

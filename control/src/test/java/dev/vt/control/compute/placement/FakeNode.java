@@ -96,7 +96,14 @@ public final class FakeNode {
     }
 
     public void become(String state, String health) {
-        ObjectNode payload = Json.object().put("state", state).put("health", health);
+        change(Json.object().put("state", state).put("health", health));
+    }
+
+    public void cutOff() {
+        change(Json.object().put("state", "active").put("health", "suspect").put("reason_code", "region_unreachable"));
+    }
+
+    private void change(ObjectNode payload) {
         payload.putObject("signals");
         applied(server.control()
                 .system()

@@ -3,6 +3,7 @@ package dev.vt.control.compute.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.compute.instance.Backends;
@@ -461,5 +462,48 @@ class PlacementTest {
                 .singleElement()
                 .extracting(instance -> instance.path("process_type").asText())
                 .isEqualTo("web");
+    }
+
+    private TestReply assign(String region, String machine) {
+        ObjectNode body = Json.object().put("region", region);
+        body.putArray("machines").add(machine);
+        return shop.client().post("/v1/regions/assign", body);
+    }
+
+    @Test
+    void anUnreachableRegionKeepsItsInstanceAndIsReportedWithItsFallbackCopy() {
+        FakeNode fra = join(4096);
+        FakeNode iad = join(4096);
+        String manifest = "schema_version = \"v1\"\n[processes.web]\nresources.memory = \"64Mi\"\nregions = { iad = 1 }\nfallback = [\"fra\"]\n";
+        shop.confirmNone();
+        assertThat(shop.deploy(shop.released("v1", manifest)).toString()).contains("the cluster has no regions");
+        assertThat(assign("fra", "node-9").code()).isEqualTo("not_found");
+        assertThat(assign("Fra", "node-1").code()).isEqualTo("invalid_argument");
+        assign("fra", "node-1");
+        assign("iad", iad.id());
+        String deploy = shop.deployed("v1", manifest);
+        until("the deploy", () -> deployStatus(deploy).equals("succeeded"));
+        var original = iad.plan().keySet();
+        assertThat(original).hasSize(1);
+        assertThat(shop.client()
+                        .get("/v1/regions/iad/impact")
+                        .json()
+                        .at("/processes/0/fallback")
+                        .asText())
+                .isEqualTo("fra");
+
+        iad.cutOff();
+        until(
+                "the copy",
+                () -> process().path("ready").asInt() == 1 && fra.plan().size() == 1);
+        JsonNode regions = shop.client().get("/v1/regions").json();
+        assertThat(regions.path("items").findValuesAsText("state")).containsExactly("healthy", "unreachable");
+        assertThat(regions.at("/displaced/0").toString()).contains("shop/prod", "\"ready\":1");
+        assertThat(shop.client().get("/v1/cluster").json().path("conditions").findValuesAsText("code"))
+                .contains("region_unreachable");
+
+        iad.become("active", "online");
+        until("the drain", () -> fra.plan().isEmpty());
+        assertThat(iad.plan().keySet()).isEqualTo(original);
     }
 }

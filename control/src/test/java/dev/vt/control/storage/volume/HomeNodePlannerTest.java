@@ -11,6 +11,7 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.scheduler.view.LabelTerm;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,8 @@ class HomeNodePlannerTest {
     }
 
     private static Candidate node(String id, Pool... pools) {
-        return new Candidate(id, true, "amd64", Map.of("zone", id), 8 * GIB, List.of(pools));
+        return new Candidate(
+                id, true, id.replace("node", "region"), "amd64", Map.of("zone", id), 8 * GIB, List.of(pools));
     }
 
     private static Choice choose(Wanted wanted, Candidate... nodes) {
@@ -73,7 +75,7 @@ class HomeNodePlannerTest {
     @Test
     void aDegradedPoolAndANodeThatTakesNoWorkAreNoHome() {
         Pool degraded = new Pool("default", 100 * GIB, 0, null, true, 0, false, true);
-        Candidate silent = new Candidate("node_b", false, "amd64", Map.of(), 8 * GIB, List.of(pool(0, null)));
+        Candidate silent = new Candidate("node_b", false, "", "amd64", Map.of(), 8 * GIB, List.of(pool(0, null)));
         assertThat(home(choose(Wanted.anywhere(GIB), node("node_a", degraded), silent, node("node_c"))))
                 .isEqualTo(ErrorCode.NODE_NOT_ELIGIBLE.code());
     }
@@ -98,5 +100,17 @@ class HomeNodePlannerTest {
         Candidate later = a.with(pool(0, null), 60 * GIB);
         assertThat(home(choose(Wanted.anywhere(50 * GIB), later, node("node_b", pool(40, null)))))
                 .isEqualTo("node_b");
+    }
+
+    @Test
+    void aVolumeLeavesItsRegionOnlyForANamedNode() {
+        Candidate a = node("node_a", pool(0, null));
+        Candidate b = node("node_b", pool(40, null));
+        assertThat(home(choose(Wanted.anywhere(GIB).within(Set.of("region_b")), a, b)))
+                .isEqualTo("node_b");
+        assertThat(home(choose(Wanted.anywhere(GIB).within(Set.of("region_b")), a)))
+                .isEqualTo("node_not_eligible");
+        assertThat(home(choose(new Wanted(GIB, "node_a", List.of(), 0, List.of()).within(Set.of("region_b")), a, b)))
+                .isEqualTo("node_a");
     }
 }
