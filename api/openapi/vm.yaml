@@ -29,6 +29,8 @@ paths:
                 image: { type: [string, "null"], maxLength: 512, description: "A reference with a tag or digest. It is resolved once, at creation." }
                 firmware: { type: [string, "null"], enum: [bios, uefi, null], description: "The firmware to boot with, for an image that holds a bootable disk." }
                 ssh_keys: { type: array, maxItems: 32, items: { type: string }, description: "SSH public keys to authorize, for a bootable disk that runs cloud-init." }
+                user_data: { type: [string, "null"], description: "cloud-init user data of at most 64 KiB, for a bootable disk. It is stored encrypted and never returned. An empty string drops that of the template." }
+                iso: { type: [string, "null"], maxLength: 512, description: "A reference to an image that holds an ISO, for the CD-ROM drive. Without image and template_id, the disk starts empty and the firmware defaults to bios." }
                 template_id: { type: [string, "null"], description: "An alternative to image. Absent settings are taken from the template." }
                 command: { type: array, maxItems: 64, items: { type: string }, description: "Replaces the image's command." }
                 driver: { type: [string, "null"], description: "The required driver. By default the node chooses." }
@@ -69,6 +71,8 @@ paths:
                 policy: { type: [string, "null"], description: "The name of a placement policy. Null or an empty name removes it." }
                 preemptible: { type: boolean }
                 nested_virtualization: { type: boolean, description: "Can change only while the VM is stopped." }
+                user_data: { type: [string, "null"], description: "Replaces the cloud-init user data of a stopped VM. Null or an empty string removes it." }
+                iso: { type: [string, "null"], maxLength: 512, description: "Inserts an ISO into a stopped VM. Null or an empty string ejects it, also while the VM runs." }
                 command: { type: array, maxItems: 64, items: { type: string } }
                 resources: { $ref: "#/components/schemas/VmSize" }
                 labels: { type: object, additionalProperties: { type: [string, "null"] }, description: "A null value removes the label." }
@@ -150,6 +154,22 @@ paths:
                 reason: { type: [string, "null"], maxLength: 500 }
                 max_duration_s: { type: integer, minimum: 60, maximum: 86400 }
                 resume_grace_s: { type: integer, minimum: 0, maximum: 300 }
+      responses:
+        "201": { $ref: "#/components/responses/VmConsoleMutation" }
+        "200": { $ref: "#/components/responses/VmConsoleMutation" }
+  /v1/vms/{vm_id}/display:
+    post:
+      operationId: vms.display
+      summary: Create a single-use grant for a VM's graphical console; the session's input and output are the VNC protocol
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                reason: { type: [string, "null"], maxLength: 500 }
+                max_duration_s: { type: integer, minimum: 60, maximum: 86400 }
       responses:
         "201": { $ref: "#/components/responses/VmConsoleMutation" }
         "200": { $ref: "#/components/responses/VmConsoleMutation" }
@@ -266,7 +286,7 @@ components:
           required: [ref, digest]
           properties:
             ref: { type: string }
-            digest: { type: string, description: "The digest that the reference resolved to when the VM was created." }
+            digest: { type: string, description: "The digest that the reference resolved to when the VM was created; empty if its disk started empty." }
             firmware: { type: string, description: "The firmware that boots the disk in the image; absent if the image is a root file system." }
             ssh_keys: { type: array, items: { type: string }, description: "The authorized SSH public keys; absent unless the image is a bootable disk." }
         command: { type: array, items: { type: string }, description: "Empty if the image's command is used." }
@@ -282,6 +302,23 @@ components:
         policy: { type: [string, "null"], description: "The name of its placement policy." }
         preemptible: { type: boolean, description: "Whether it may be stopped to free memory for a VM of higher priority." }
         nested_virtualization: { type: boolean, description: "Whether the guest may run VMs of its own." }
+        user_data:
+          type: [object, "null"]
+          description: Its cloud-init user data. The content is never returned.
+          required: [size_bytes, revision]
+          properties:
+            size_bytes: { type: integer }
+            revision: { type: integer, description: "Increases when other user data is set, which makes cloud-init run again." }
+        iso:
+          type: [object, "null"]
+          description: The image that holds the medium of its CD-ROM drive.
+          required: [ref, digest]
+          properties:
+            ref: { type: string }
+            digest: { type: string }
+        guest_agent:
+          enum: [responding, not_responding, not_running, restart_required, unknown, null]
+          description: The state of the QEMU guest agent; null unless the VM boots by firmware and is running.
         preempted_by: { type: [string, "null"], description: "The VM for which it was stopped, until it starts again or moves." }
         requested_node_id: { type: [string, "null"], description: "The node requested for its first placement, until it is placed." }
         desired_state: { enum: [running, paused, stopped] }

@@ -1,19 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useStore } from '../lib/store';
-import { Button, ErrorNotice, Notice, Status, type Tone } from '../ui';
+import { Button } from '../ui';
 import { Emulator } from './emulator';
 import type { Size } from './protocol';
 import { TerminalSession, type Grant, type SessionState } from './session';
+import { isOver, SessionNotice, SessionStatus } from './SessionStatus';
 import './terminal.css';
-
-const TONES: Record<SessionState['status'], Tone> = {
-  connecting: 'info',
-  connected: 'good',
-  reconnecting: 'warn',
-  ended: 'neutral',
-  failed: 'bad',
-};
 
 interface Props {
   /** Starts a session. It is called when the terminal opens and each time the user reconnects. */
@@ -65,19 +58,15 @@ export function TerminalView({ requestGrant, children }: Props) {
     };
   }, [emulator, attempt]);
 
-  const over = state.status === 'ended' || state.status === 'failed';
   return (
     <div class="terminal">
-      {state.status === 'failed' && <ErrorNotice error={state.error} />}
-      {state.status === 'ended' && <Notice>{state.message}</Notice>}
+      <SessionNotice state={state} />
       <div class="terminal-window">
         <div class="terminal-screen" ref={screen} aria-describedby="terminal-keys" />
         {emulator && <ScreenText emulator={emulator} />}
         <div class="terminal-bar" ref={statusBar} tabIndex={-1}>
-          <span role="status" aria-label="Session">
-            <Status value={state.status} tone={TONES[state.status]} />
-          </span>
-          {over && (
+          <SessionStatus state={state} />
+          {isOver(state) && (
             <Button small variant="primary" onClick={() => (emulator ? setAttempt(attempt + 1) : location.reload())}>
               Reconnect
             </Button>

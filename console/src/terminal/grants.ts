@@ -40,6 +40,11 @@ export async function vmGrant(vm_id: string, size: Size): Promise<Grant> {
   return toGrant(await send('post', '/v1/vms/{vm_id}/console', { vm_id }, { body: shell(size), key: newKey() }));
 }
 
+/** The input and output of this session are the VNC protocol. */
+export async function displayGrant(vm_id: string): Promise<Grant> {
+  return toGrant(await send('post', '/v1/vms/{vm_id}/display', { vm_id }, { body: {}, key: newKey() }));
+}
+
 /** `env` holds the default target of commands. */
 export async function cliGrant(env: Grant['env']): Promise<Grant> {
   const { code, connect_url } = await send('post', '/v1/cli-sessions', {});

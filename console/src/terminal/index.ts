@@ -5,6 +5,7 @@ export default {
   routes: [
     { path: '/terminal/instance/:org/:instance', page: lazy(() => import('./InstanceShell')) },
     { path: '/terminal/vm/:vm', page: lazy(() => import('./VmConsole')), operator: true },
+    { path: '/terminal/vm/:vm/display', page: lazy(() => import('./VmDisplay')), operator: true },
     { path: '/terminal/cli', page: lazy(() => import('./BrowserCli')) },
     { path: '/terminal/guides/:guide?', page: lazy(() => import('./guides/Guides')) },
   ],

@@ -41,8 +41,8 @@ export function controlFrame(message: ControlMessage): Uint8Array {
   return frame(CONTROL, new TextEncoder().encode(JSON.stringify(message)));
 }
 
-export function inputFrames(text: string): Uint8Array[] {
-  const bytes = new TextEncoder().encode(text);
+export function inputFrames(input: Uint8Array | string): Uint8Array[] {
+  const bytes = typeof input === 'string' ? new TextEncoder().encode(input) : input;
   return Array.from({ length: Math.ceil(bytes.length / MAX_INPUT_BYTES) }, (_, index) =>
     frame(STDIN, bytes.subarray(index * MAX_INPUT_BYTES, (index + 1) * MAX_INPUT_BYTES)),
   );
@@ -75,6 +75,7 @@ const REASONS = new Map(
     idle: 'The session was idle for too long.',
     instance_stopped: 'The guest is not running.',
     killed: 'The process was killed.',
+    no_display: 'An earlier release started this VM without a screen. Reboot it with vt to add one.',
     node_lost: 'The node is unreachable.',
     node_unreachable: 'The node is unreachable.',
     not_running: 'The guest is not running.',

@@ -74,10 +74,10 @@ export class TerminalSession {
   }
 
   /** Sends keyboard input. Input is discarded while there is no connection, so that it cannot run unseen later. */
-  input(text: string) {
+  input(data: Uint8Array | string) {
     if (this.state.get().status !== 'connected' || !this.socket) return;
-    if (this.socket.bufferedAmount + text.length > MAX_UNSENT_BYTES) return this.note('input discarded: too much data');
-    for (const frame of inputFrames(text)) this.socket.send(frame);
+    if (this.socket.bufferedAmount + data.length > MAX_UNSENT_BYTES) return this.note('input discarded: too much data');
+    for (const frame of inputFrames(data)) this.socket.send(frame);
   }
 
   resize() {

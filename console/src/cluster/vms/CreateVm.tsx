@@ -5,6 +5,7 @@ import { choiceField, nameOf, useAvailableNodes } from '../choices';
 import { clusterHref } from '../hrefs';
 import { checkPairs, labelsField, labelWords, parsePairs } from '../labels';
 import { useDiskImport, type Imported } from './diskImport';
+import { USER_DATA_FIELD } from './Guest';
 import { haField, haFlags, parseHa } from './ha';
 import { usePlacementFields } from './placementFields';
 import { parseSchedule, scheduleFields, scheduleFlags } from './schedule';
@@ -39,6 +40,21 @@ const MORE_OPTIONS = [
   'protected',
 ] as const;
 
+const FILE_SOURCES = {
+  disk: {
+    label: 'Import VM',
+    description: 'From a raw, qcow2, VMDK, VHDX, VHD, VDI or OVA file, which supplies the defaults.',
+    firmware: 'Detect the firmware',
+    flag: '--import',
+  },
+  iso: {
+    label: 'Install from ISO',
+    description: 'Creates a VM with an empty disk that boots the ISO.',
+    firmware: 'Default (BIOS)',
+    flag: '--iso',
+  },
+};
+
 const IMAGE_ERRORS = ['image_not_found', 'image_unsupported', 'registry_unavailable'];
 
 function publicKeys(text: string): string[] {
@@ -60,26 +76,28 @@ function withDisk(body: Body<'post', '/v1/vms'>, disk: Imported): Body<'post', '
   return { ...body, image: disk.image, firmware, resources: { cpu_millis, memory_bytes, disk_bytes } };
 }
 
-/** Creates a VM from an image or a template. With `template`, it is the action of that template's row; with `importing`, the image comes from a disk file. */
+/** Creates a VM from an image or a template. With `template`, it is the action of that template's row; with `file`, the source is a disk file or an ISO. */
 export function CreateVm({
   template: fixed,
-  importing = false,
+  file,
 }: {
   template?: Schema<'Template'>;
-  importing?: boolean;
+  file?: keyof typeof FILE_SOURCES;
 }) {
   const [, navigate] = useLocation();
   const templates = (useList('/v1/templates', {}).data ?? []).filter(({ status }) => status === 'available');
   const drivers = useGet('/v1/capabilities', {}, { poll: false }).data?.drivers ?? [];
   const nodes = useAvailableNodes();
   const placementFields = usePlacementFields();
-  const disk = useDiskImport('disk');
+  const importing = file !== undefined;
+  const source = file && FILE_SOURCES[file];
+  const disk = useDiskImport(file ?? 'disk');
   const diskImage = (values: { template_id: string; firmware: string }) =>
     importing || (!values.template_id && values.firmware !== '');
   return (
     <Action
-      label={importing ? 'Import VM' : 'Create VM'}
-      description={importing && 'From a raw, qcow2, VMDK, VHDX, VHD, VDI or OVA file, which supplies the defaults.'}
+      label={source?.label ?? 'Create VM'}
+      description={source?.description}
       wide={importing}
       aside={importing ? () => disk.input : undefined}
       variant={fixed || importing ? undefined : 'primary'}
@@ -107,7 +125,7 @@ export function CreateVm({
           codes: IMAGE_ERRORS,
           hidden: importing,
         },
-        ...sizeFields(undefined, { placeholders: !importing }),
+        ...sizeFields(undefined, { placeholders: file !== 'disk' }),
         start: { label: 'Start the VM', type: 'checkbox', initial: true },
         more: { label: 'Show more options', type: 'checkbox' },
         node_id: {
@@ -122,7 +140,7 @@ export function CreateVm({
           label: 'Boot',
           type: 'select',
           options: [
-            { value: '', label: importing ? 'Detect the firmware' : 'The image is a root file system' },
+            { value: '', label: source?.firmware ?? 'The image is a root file system' },
             ...FIRMWARES.map((value) => ({
               value,
               label: importing ? value.toUpperCase() : `The image holds a disk; boot it with ${value.toUpperCase()}`,
@@ -135,6 +153,7 @@ export function CreateVm({
           rows: 2,
           hint: 'One per line; the command reads them from keys.pub.',
         },
+        user_data: USER_DATA_FIELD,
         driver: { label: 'Driver', type: 'select', options: [{ value: '', label: 'Any' }, ...drivers] },
         nested_virtualization: NESTED_FIELD,
         labels: labelsField(),
@@ -144,6 +163,7 @@ export function CreateVm({
         values.template_id !== '' && 'image',
         values.template_id !== '' && 'firmware',
         !(values.more && diskImage(values)) && 'ssh_keys',
+        !(values.more && diskImage(values)) && 'user_data',
         !(values.more && values.backup_every) && 'backup_keep',
         ...(values.more ? [] : MORE_OPTIONS),
       ]}
@@ -152,8 +172,8 @@ export function CreateVm({
         'vms',
         'create',
         values.name || 'NAME',
-        importing
-          ? ['--import', disk.words]
+        source
+          ? [source.flag, disk.words]
           : values.template_id
             ? ['--template', nameOf(templates, values.template_id)]
             : ['--image', values.image || 'IMAGE'],
@@ -161,6 +181,7 @@ export function CreateVm({
         diskImage(values) && [
           values.firmware && ['--firmware', values.firmware],
           values.ssh_keys && ['--ssh-key', 'keys.pub'],
+          values.user_data && ['--user-data', 'user-data.yaml'],
         ],
         values.driver && ['--driver', values.driver],
         values.nested_virtualization && '--nested',
@@ -182,6 +203,7 @@ export function CreateVm({
           ...(diskImage(values) && {
             firmware: FIRMWARES.find((firmware) => firmware === values.firmware),
             ssh_keys: publicKeys(values.ssh_keys),
+            user_data: values.user_data || undefined,
           }),
           command: values.command.trim() ? lines(values.command) : undefined,
           driver: values.driver || undefined,
@@ -196,7 +218,13 @@ export function CreateVm({
           protected: values.protected,
           start: values.start,
         };
-        return send('post', '/v1/vms', {}, { body: importing ? withDisk(body, await disk.run()) : body, key });
+        const imported = importing && (await disk.run());
+        const complete = !imported
+          ? body
+          : file === 'iso'
+            ? { ...body, image: undefined, iso: imported.image }
+            : withDisk(body, imported);
+        return send('post', '/v1/vms', {}, { body: complete, key });
       }}
       onDone={({ resource }, { name }) => navigate(clusterHref('vms', resource?.name ?? name))}
     />

@@ -23,6 +23,7 @@ import { BackupsOfVm } from '../storage/VmBackups';
 import { Availability } from './Availability';
 import { CreateTemplate } from './CreateTemplate';
 import { ExportVm } from './ExportVm';
+import { Guest } from './Guest';
 import type { Vm } from './lifecycle';
 import { CancelOperation, Operations } from './Operations';
 import { PowerActions } from './PowerActions';
@@ -64,6 +65,14 @@ export default function VmPage() {
               >
                 Console
               </Button>
+              {vm.image.firmware && (
+                <Button
+                  href={`/terminal/vm/${vm.id}/display`}
+                  disabled={vm.status !== 'running' && 'The VM is not running'}
+                >
+                  Screen
+                </Button>
+              )}
               <PowerActions vm={vm} />
             </>
           }
@@ -155,6 +164,7 @@ function Overview({ vm }: { vm: Vm }) {
           />
         </div>
       </Section>
+      <Guest vm={vm} />
       <Availability vm={vm} />
       <Command words={['vt', 'vms', 'describe', vm.name]} />
     </>

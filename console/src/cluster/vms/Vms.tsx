@@ -10,7 +10,8 @@ export default function Vms() {
       description="Standalone virtual machines with a persistent disk."
       actions={
         <>
-          <CreateVm importing />
+          <CreateVm file="disk" />
+          <CreateVm file="iso" />
           <CreateVm />
         </>
       }

@@ -5,12 +5,20 @@ export type Vm = Schema<'Vm'>;
 const DISK_VERBS = ['snapshot', 'clone', 'revert', 'migrate'] as const;
 
 export type Verb =
-  'start' | 'stop' | 'reboot' | 'pause' | 'resume' | 'resize' | 'change_disks' | (typeof DISK_VERBS)[number];
+  | 'start'
+  | 'stop'
+  | 'reboot'
+  | 'pause'
+  | 'resume'
+  | 'resize'
+  | 'change_disks'
+  | 'change_guest'
+  | (typeof DISK_VERBS)[number];
 
 /** What each status allows. The server enforces the same table. */
 const ALLOWED: Record<Vm['status'], Verb[]> = {
   creating: [],
-  stopped: ['start', 'resize', 'change_disks', 'snapshot', 'clone', 'revert', 'migrate'],
+  stopped: ['start', 'resize', 'change_disks', 'change_guest', 'snapshot', 'clone', 'revert', 'migrate'],
   scheduling: ['stop'],
   starting: ['stop'],
   running: ['stop', 'reboot', 'pause', 'snapshot', 'clone', 'migrate'],

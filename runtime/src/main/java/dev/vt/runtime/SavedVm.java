@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,10 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
         json.put("memory_bytes", spec.memoryBytes());
         json.put("cpu_weight", spec.cpuWeight());
         json.put("nested", spec.nested());
+        VmSpec.Peripherals peripherals = spec.peripherals();
+        if (peripherals != null) {
+            json.putObject("peripherals").put("iso", Objects.toString(peripherals.iso(), null));
+        }
         ArrayNode disks = json.putArray("disks");
         for (VmSpec.Disk disk : spec.disks()) {
             ObjectNode saved = disks.addObject()
@@ -99,12 +104,18 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
                 disks,
                 nics,
                 labels,
-                json.path("nested").asBoolean());
+                json.path("nested").asBoolean(),
+                peripherals(json.path("peripherals")));
         return new SavedVm(
                 spec,
                 json.path("uid").asInt(-1),
                 json.path("hot_disks").asInt(),
                 json.path("group").asText(spec.id()));
+    }
+
+    private static VmSpec.@Nullable Peripherals peripherals(JsonNode json) {
+        String iso = textOrNull(json.path("iso"));
+        return json.isObject() ? new VmSpec.Peripherals(iso == null ? null : Path.of(iso)) : null;
     }
 
     private static String text(JsonNode json, String field) {

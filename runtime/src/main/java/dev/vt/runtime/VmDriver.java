@@ -247,6 +247,23 @@ public interface VmDriver extends AutoCloseable {
         throw unsupported(Capability.FIRMWARE_BOOT);
     }
 
+    /**
+     * Connects to the VNC server of a VM with {@link VmSpec.Peripherals}. It asks for no password. May be called concurrently with other calls for the VM.
+     *
+     * @return empty if the VM has no display
+     */
+    default Optional<ByteChannelPair> display(String vmId) throws IOException {
+        return Optional.empty();
+    }
+
+    /** Returns empty unless the VM has {@link VmSpec.Peripherals}. It may be used concurrently with other calls for the VM. */
+    default Optional<GuestAgent> guestAgent(String vmId) {
+        return Optional.empty();
+    }
+
+    /** Removes the ISO, if there is one, even if the guest has locked the drive. May be called concurrently with other calls for the VM. */
+    default void eject(String vmId) throws IOException {}
+
     /** Whether a stopped VM was powered off by its guest; meaningful until {@link #destroy}. */
     default boolean poweredOff(String vmId) {
         return false;

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param nics in device order: {@code eth0} first; each further one reduces the maximum number of disks by one
  * @param labels stored with the VM and returned by {@link VmDriver#adopt}
  * @param nested whether the guest may run VMs of its own ({@link Capability#NESTED_VIRTUALIZATION})
+ * @param peripherals only with {@link Firmware}; null for a VM that an earlier release started without them
  */
 public record VmSpec(
         String id,
@@ -29,7 +30,8 @@ public record VmSpec(
         List<Disk> disks,
         List<Nic> nics,
         Map<String, String> labels,
-        boolean nested) {
+        boolean nested,
+        @Nullable Peripherals peripherals) {
     /**
      * The least memory that a hypervisor gives a machine. The kernel is loaded up to 62 MiB, so a guest of 64 MiB cannot
      * boot. The difference fits in the overhead that is reserved for each VM.
@@ -40,6 +42,21 @@ public record VmSpec(
         disks = List.copyOf(disks);
         nics = List.copyOf(nics);
         labels = Map.copyOf(labels);
+    }
+
+    /** Creates the spec of a VM without peripherals. */
+    public VmSpec(
+            String id,
+            String bootId,
+            Boot boot,
+            int vcpus,
+            long memoryBytes,
+            int cpuWeight,
+            List<Disk> disks,
+            List<Nic> nics,
+            Map<String, String> labels,
+            boolean nested) {
+        this(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, null);
     }
 
     /** Creates the spec of a VM without nested virtualization. */
@@ -88,8 +105,19 @@ public record VmSpec(
     }
 
     public VmSpec withDisks(List<Disk> others) {
-        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels, nested);
+        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels, nested, peripherals);
     }
+
+    public VmSpec withPeripherals(@Nullable Peripherals others) {
+        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, others);
+    }
+
+    /**
+     * A display, a tablet, a CD-ROM drive and a port for the QEMU guest agent.
+     *
+     * @param iso the medium that is in the drive at the start; null for none
+     */
+    public record Peripherals(@Nullable Path iso) {}
 
     /** The boot method of a VM. */
     public sealed interface Boot {}

@@ -200,10 +200,8 @@ public final class BootJob {
             throw new BootException("secrets_missing", "no_version", null);
         }
         host.gate().admit(id);
-        RootFilesystem root = host.images().rootfs(id, spec.orgId(), spec.image());
-        reached("image");
         if (machine.firmware().isPresent()) {
-            VmSpec vm = machine.withFirmware(root);
+            VmSpec vm = machine.withFirmware();
             reached("devices");
             driver.create(vm);
             host.gate().admit(id);
@@ -211,6 +209,8 @@ public final class BootJob {
             reached("vmm");
             return new FirmwareGuest(driver, id, bootId, listener.events(this));
         }
+        RootFilesystem root = host.images().rootfs(id, spec.orgId(), spec.image());
+        reached("image");
         GuestConfig config = GuestConfigs.of(
                 spec, root, host.scratch().kind(), spec.lifecycle().stopGraceS());
         if (secrets != null && secrets.versionId() != null) {

@@ -107,8 +107,25 @@ public record BootResources(
             throw new BootException("driver_start_failed", "spec_invalid", null);
         }
 
+        /** Returns a persistent boot disk that starts as zeros. */
+        default Path blank(String instanceId, long bytes) throws InterruptedException {
+            throw new BootException("driver_start_failed", "spec_invalid", null);
+        }
+
         /**
-         * Creates a small read-only disk that is deleted after the boot.
+         * Extracts the ISO that an image contains, to a file that is deleted after the boot.
+         *
+         * @param image the image's root file system
+         * @throws BootException if the image contains no ISO
+         */
+        default Path iso(String instanceId, Path image) throws InterruptedException {
+            throw new BootException("driver_start_failed", "spec_invalid", null);
+        }
+
+        default void deleteIso(String instanceId) {}
+
+        /**
+         * Creates a small read-only disk in memory that is deleted after the boot.
          *
          * @param label the file system label, in upper case
          * @param files contents by name

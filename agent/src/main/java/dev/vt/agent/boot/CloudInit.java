@@ -2,6 +2,7 @@ package dev.vt.agent.boot;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv6Prefix;
@@ -34,17 +35,20 @@ final class CloudInit {
     private CloudInit() {}
 
     /** @param nics the VM's interfaces: {@code eth0}, then one for each joined network */
-    static SortedMap<String, byte[]> files(WorkloadSpec spec, List<VmSpec.Nic> nics) {
+    static SortedMap<String, byte[]> files(WorkloadSpec spec, List<VmSpec.Nic> nics, byte[] userData) {
         return new TreeMap<>(Map.of(
                 "meta-data", Json.bytes(identity(spec)),
                 "network-config", Json.bytes(network(spec.network(), nics)),
-                "user-data", new byte[0],
+                "user-data", userData,
                 "vendor-data", NETWORK_ON_EVERY_BOOT.getBytes(StandardCharsets.US_ASCII)));
     }
 
+    /** cloud-init applies user data once per instance id, so each revision gets its own. */
     private static ObjectNode identity(WorkloadSpec spec) {
+        int revision = GuestSetup.of(spec).userDataRevision();
+        String instanceId = revision == 0 ? spec.instanceId() : spec.instanceId() + "-" + revision;
         ObjectNode out =
-                Json.object().put("instance-id", spec.instanceId()).put("local-hostname", GuestConfigs.hostname(spec));
+                Json.object().put("instance-id", instanceId).put("local-hostname", GuestConfigs.hostname(spec));
         WorkloadSpec.Boot boot = spec.boot();
         if (boot != null && !boot.sshKeys().isEmpty()) {
             boot.sshKeys().forEach(out.putArray("public-keys")::add);

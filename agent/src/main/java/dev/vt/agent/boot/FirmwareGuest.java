@@ -1,9 +1,11 @@
 package dev.vt.agent.boot;
 
-import dev.vt.kernel.Json;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.runtime.ByteChannelPair;
+import dev.vt.runtime.GuestAgent;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
+import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.ChannelException.Kind;
 import dev.vt.runtime.channel.ExecRequest;
@@ -32,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The channel to a guest that runs without vt's init. The serial console serves as its log and terminal, the power
- * button stops it, and the VMM reports whether it runs. One virtual thread reads the console and another waits for the
+ * The channel to a guest that runs without vt's init. The serial console serves as its log and terminal, and the VMM reports whether it runs. The QEMU
+ * guest agent freezes and stops it; without one, the power button stops it. One virtual thread reads the console and another waits for the
  * VM to exit. Thread-safe.
  */
 final class FirmwareGuest implements GuestChannel {
@@ -48,16 +50,13 @@ final class FirmwareGuest implements GuestChannel {
 
     private static final int MAX_TERMINALS = 16;
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
-    private static final byte STDIN = 0x01;
-    private static final byte STDOUT = 0x02;
-    private static final byte CONTROL = 0x10;
-    private static final byte EXIT = 0x11;
 
     private final VmDriver driver;
     private final String vmId;
     private final String bootId;
     private final GuestEvents events;
     private final ByteChannelPair line;
+    private final Optional<GuestAgentMonitor> agent;
     private final List<Terminal> terminals = new CopyOnWriteArrayList<>();
     private final AtomicBoolean open = new AtomicBoolean(true);
 
@@ -67,6 +66,9 @@ final class FirmwareGuest implements GuestChannel {
         this.bootId = bootId;
         this.events = events;
         this.line = driver.serial(vmId);
+        this.agent = driver.guestAgent(vmId).map(port -> new GuestAgentMonitor(vmId, port, System::nanoTime));
+        agent.ifPresent(
+                monitor -> monitor.start(open::get, () -> driver.state(vmId).phase() == VmState.Phase.RUNNING));
         Thread reader = Thread.ofVirtual().name("serial-log/" + vmId).start(this::read);
         Thread.ofVirtual().name("guest-end/" + vmId).start(() -> await(reader));
     }
@@ -122,22 +124,41 @@ final class FirmwareGuest implements GuestChannel {
 
     @Override
     public GuestHello hello() {
-        return new GuestHello(0, 0, "", vmId, bootId, true, false, 0, Duration.ZERO);
+        return new GuestHello(0, 0, "", vmId, bootId, true, false, 0, GuestAgentMonitor.MAX_FREEZE);
     }
 
-    /** Presses the power button, which the guest may ignore. The caller kills the VM after the grace period. */
+    /** Asks the guest to shut down, which it may ignore. The caller kills the VM after the grace period. */
     @Override
     public void stop(Duration grace) {
+        Thread.ofVirtual().name("guest-stop/" + vmId).start(() -> shutDown(grace.dividedBy(3)));
+    }
+
+    /** Presses the power button unless the guest agent powers the VM off in time. */
+    private void shutDown(Duration patience) {
         try {
-            driver.pressPowerButton(vmId);
+            if (agent.isPresent() && agent.get().shutDown(patience)) {
+                log.info("guest agent was asked to shut down vm={}", vmId);
+                if (driver.awaitExit(vmId, patience)) {
+                    return;
+                }
+            }
+            // The id may already belong to the next run.
+            if (open.get()) {
+                driver.pressPowerButton(vmId);
+            }
         } catch (VmDriverException e) {
-            throw new ChannelException(Kind.LOST, "lost", "the power button could not be pressed", e);
+            log.warn("the power button could not be pressed vm={}", vmId, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    /** Attaches a terminal to the serial console, which all terminals share. The requested command is ignored. */
+    /** Connects to the display, or attaches a terminal to the serial console, which all terminals share. No command is run. */
     @Override
     public ExecSession openExec(ExecRequest request, Duration timeout) {
+        if (!request.tty() && request.argv().equals(GuestSetup.DISPLAY_COMMAND)) {
+            return openDisplay();
+        }
         if (!request.tty() || !open.get()) {
             throw refused("not_running", "this guest has no vt init and cannot run commands");
         }
@@ -151,6 +172,15 @@ final class FirmwareGuest implements GuestChannel {
         }
         terminals.add(terminal);
         return terminal;
+    }
+
+    private ExecSession openDisplay() {
+        try {
+            return new DisplaySession(driver.display(vmId)
+                    .orElseThrow(() -> refused("no_display", "an earlier release started this VM without a display")));
+        } catch (IOException | VmDriverException e) {
+            throw new ChannelException(Kind.LOST, "lost", "could not connect to the display", e);
+        }
     }
 
     private static ChannelException refused(String detail, String message) {
@@ -168,8 +198,29 @@ final class FirmwareGuest implements GuestChannel {
     }
 
     @Override
-    public boolean freeze(String fsUuid, Duration thawAfter, Duration timeout) {
-        return false;
+    public boolean freeze(String fsUuid, Duration thawAfter, Duration timeout) throws InterruptedException {
+        return agent.isPresent() && agent.get().freeze(thawAfter, timeout);
+    }
+
+    @Override
+    public boolean freezesAllDisks() {
+        return true;
+    }
+
+    @Override
+    public void thaw(String fsUuid) {
+        try {
+            if (agent.isPresent()) {
+                agent.get().thaw();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public Optional<GuestAgent.State> guestAgent() {
+        return Optional.of(agent.map(GuestAgentMonitor::state).orElse(GuestAgent.State.RESTART_REQUIRED));
     }
 
     @Override
@@ -195,9 +246,6 @@ final class FirmwareGuest implements GuestChannel {
     public GuestActivity activity(Duration timeout) {
         return GuestActivity.UNKNOWN;
     }
-
-    @Override
-    public void thaw(String fsUuid) {}
 
     @Override
     public void release() {}
@@ -245,7 +293,7 @@ final class FirmwareGuest implements GuestChannel {
 
         synchronized void put(byte[] bytes) {
             if (!ended && frames.size() < MAX_BUFFERED_CHUNKS) {
-                frames.add(frame(STDOUT, bytes));
+                frames.add(SessionFrames.output(bytes));
             }
         }
 
@@ -255,31 +303,17 @@ final class FirmwareGuest implements GuestChannel {
                 return Optional.empty();
             }
             byte[] frame = frames.take();
-            exitDelivered = frame[0] == EXIT;
+            exitDelivered = SessionFrames.isExit(frame);
             return Optional.of(frame);
         }
 
         @Override
         public void send(byte[] frame) {
-            if (frame.length == 0) {
-                throw new IllegalArgumentException("empty frame");
-            }
-            if (frame[0] == CONTROL && isEnd(frame)) {
+            if (SessionFrames.isEnd(frame)) {
                 close();
-            } else if (frame[0] == STDIN) {
-                try {
-                    line.output().write(frame, 1, frame.length - 1);
-                } catch (IOException e) {
-                    throw new ChannelException(Kind.LOST, "lost", "the serial console is disconnected", e);
-                }
+            } else {
+                SessionFrames.writeInput(frame, line);
             }
-        }
-
-        private static boolean isEnd(byte[] frame) {
-            String type = Json.parse(Arrays.copyOfRange(frame, 1, frame.length))
-                    .path("type")
-                    .asText();
-            return type.equals("close") || type.equals("eof");
         }
 
         @Override
@@ -287,16 +321,8 @@ final class FirmwareGuest implements GuestChannel {
             if (!ended) {
                 ended = true;
                 terminals.remove(this);
-                frames.add(
-                        frame(EXIT, Json.bytes(Json.object().put("exit_code", 0).put("reason", "exited"))));
+                frames.add(SessionFrames.exit());
             }
-        }
-
-        private static byte[] frame(byte type, byte[] content) {
-            byte[] frame = new byte[content.length + 1];
-            frame[0] = type;
-            System.arraycopy(content, 0, frame, 1, content.length);
-            return frame;
         }
     }
 }

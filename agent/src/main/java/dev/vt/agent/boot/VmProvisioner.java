@@ -1,10 +1,12 @@
 package dev.vt.agent.boot;
 
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.rootfs.RootFilesystem;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.channel.GuestConfig;
+import dev.vt.runtime.channel.SecretsUnavailableException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,10 +55,14 @@ public final class VmProvisioner {
      */
     public VmSpec forIncomingMigration() throws InterruptedException {
         String id = spec.instanceId();
-        RootFilesystem root = host.images().rootfs(id, spec.orgId(), spec.image());
         if (firmware().isPresent()) {
-            return withFirmware(root);
+            try {
+                return withFirmware();
+            } catch (SecretsUnavailableException e) {
+                throw new BootException("secrets_injection_failed", e.detail(), e);
+            }
         }
+        RootFilesystem root = host.images().rootfs(id, spec.orgId(), spec.image());
         takeMemory();
         return vmSpec(disks(root, List.of()), openNics());
     }
@@ -67,22 +73,58 @@ public final class VmProvisioner {
                 .map(word -> VmSpec.Firmware.valueOf(word.toUpperCase(Locale.ROOT)));
     }
 
-    /** Prepares a VM that boots the disk contained in its image. */
-    VmSpec withFirmware(RootFilesystem image) throws InterruptedException {
+    /** Prepares a VM that boots its own disk or an ISO. */
+    VmSpec withFirmware() throws InterruptedException, SecretsUnavailableException {
         String id = spec.instanceId();
+        RootFilesystem image =
+                spec.image().hasNoContent() ? null : host.images().rootfs(id, spec.orgId(), spec.image());
+        Path iso = iso();
+        byte[] userData = userData();
         takeMemory();
-        Path disk = host.scratch()
-                .fromImage(
-                        id,
-                        spec.resources().scratchBytes(),
-                        image.path(),
-                        firmware().orElseThrow().name().toLowerCase(Locale.ROOT));
+        long diskBytes = spec.resources().scratchBytes();
+        Path disk = image == null
+                ? host.scratch().blank(id, diskBytes)
+                : host.scratch()
+                        .fromImage(
+                                id,
+                                diskBytes,
+                                image.path(),
+                                firmware().orElseThrow().name().toLowerCase(Locale.ROOT));
         List<VmSpec.Nic> nics = openNics();
-        Path cloudInit = host.scratch().withFiles(id, CloudInit.LABEL, CloudInit.files(spec, nics));
+        Path cloudInit = host.scratch().withFiles(id, CloudInit.LABEL, CloudInit.files(spec, nics, userData));
         List<VmSpec.Disk> disks = new ArrayList<>(
                 List.of(new VmSpec.Disk(disk, false, "root", true), new VmSpec.Disk(cloudInit, true, "cidata", false)));
         disks.addAll(host.scratch().dataDisks(id, spec.resources().disks()));
-        return vmSpec(firmware().orElseThrow(), disks, nics);
+        return vmSpec(firmware().orElseThrow(), disks, nics).withPeripherals(new VmSpec.Peripherals(iso));
+    }
+
+    private @Nullable Path iso() throws InterruptedException {
+        WorkloadSpec.Image image = GuestSetup.of(spec).iso();
+        if (image == null) {
+            return null;
+        }
+        String id = spec.instanceId();
+        String pin = id + "-iso";
+        host.images().pin(pin, image);
+        try {
+            return host.scratch()
+                    .iso(id, host.images().rootfs(id, spec.orgId(), image).path());
+        } finally {
+            host.images().unpin(pin);
+        }
+    }
+
+    /** The node does not cache user data: the only copy is the disk that the guest reads. */
+    private byte[] userData() throws SecretsUnavailableException {
+        String userDataId = GuestSetup.of(spec).userDataId();
+        if (userDataId == null) {
+            return new byte[0];
+        }
+        try {
+            return host.secrets().read(spec.instanceId(), userDataId);
+        } finally {
+            host.secrets().release(spec.instanceId());
+        }
     }
 
     List<VmSpec.Nic> nics() {

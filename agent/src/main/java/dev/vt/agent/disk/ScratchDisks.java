@@ -19,9 +19,14 @@ import java.util.stream.Stream;
  * empty disks of one size are identical, so a start copies a template instead of running {@code mke2fs}.
  */
 public final class ScratchDisks implements BootResources.Scratch {
+    /** The name of the directory of in-memory disks, on the tmpfs for secrets. */
+    public static final String IN_MEMORY = "disks";
+
     private static final int SIZES = 8;
+    private static final String SUFFIX = ".img";
 
     private final Path directory;
+    private final Path inMemory;
     /** Templates by size, least recently used first. */
     private final Map<Long, EmptyDisk> templates = new LinkedHashMap<>(SIZES, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -32,8 +37,10 @@ public final class ScratchDisks implements BootResources.Scratch {
         }
     };
 
-    public ScratchDisks(Path directory) {
+    /** @param inMemory a directory on a tmpfs, for the disks that may hold secrets */
+    public ScratchDisks(Path directory, Path inMemory) {
         this.directory = directory;
+        this.inMemory = inMemory;
         StateFiles.makeDirectory(directory);
     }
 
@@ -52,7 +59,8 @@ public final class ScratchDisks implements BootResources.Scratch {
 
     @Override
     public Path withFiles(String instanceId, String label, SortedMap<String, byte[]> files) {
-        Path file = file(instanceId);
+        Path file = inMemory.resolve(instanceId + SUFFIX);
+        StateFiles.makeDirectory(inMemory);
         try {
             Files.deleteIfExists(file);
             return Files.write(file, IsoImage.of(label, files));
@@ -74,14 +82,25 @@ public final class ScratchDisks implements BootResources.Scratch {
     @Override
     public void delete(String instanceId) {
         StateFiles.delete(file(instanceId));
+        if (Files.isDirectory(inMemory)) {
+            StateFiles.delete(inMemory.resolve(instanceId + SUFFIX));
+        }
     }
 
     /** Removes the disks of all other instances. */
     public void retainOnly(Set<String> instanceIds) {
+        retainOnly(directory, instanceIds);
+        if (Files.isDirectory(inMemory)) {
+            retainOnly(inMemory, instanceIds);
+        }
+    }
+
+    private static void retainOnly(Path directory, Set<String> instanceIds) {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
                 String name = file.getFileName().toString();
-                if (name.endsWith(".img") && !instanceIds.contains(name.substring(0, name.length() - 4))) {
+                if (name.endsWith(SUFFIX)
+                        && !instanceIds.contains(name.substring(0, name.length() - SUFFIX.length()))) {
                     Files.deleteIfExists(file);
                 }
             }
@@ -90,7 +109,8 @@ public final class ScratchDisks implements BootResources.Scratch {
         }
     }
 
-    private Path file(String instanceId) {
-        return directory.resolve(instanceId + ".img");
+    /** Returns the path of a disk that {@link #delete} and {@link #retainOnly} clean up. */
+    public Path file(String instanceId) {
+        return directory.resolve(instanceId + SUFFIX);
     }
 }

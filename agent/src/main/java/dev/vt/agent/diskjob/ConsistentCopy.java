@@ -66,7 +66,7 @@ public final class ConsistentCopy {
      */
     public JobResult run(String holder, LongSupplier copy, Runnable undo) throws InterruptedException {
         if (pool.pausesWriters()) {
-            return copyPaused(holder, copy, undo, true);
+            return copyPaused(holder, copy, undo, false);
         }
         Optional<HostVolumes.Frozen> onHost = freezeOnHost(holder);
         if (onHost.isPresent()) {
@@ -88,22 +88,25 @@ public final class ConsistentCopy {
     }
 
     /**
-     * Like {@link #run}, for a copy that includes data disks. The guest cannot freeze those, so the VM is always paused and the
-     * copy is {@code crash} consistent.
+     * Like {@link #run}, for a copy that includes data disks. The VM is always paused. vt's init cannot freeze those disks, so the
+     * copy is {@code crash} consistent unless the guest has a QEMU guest agent.
      */
     public JobResult runWithDataDisks(String holder, LongSupplier copy, Runnable undo) throws InterruptedException {
-        return copyPaused(holder, copy, undo, false);
+        return copyPaused(holder, copy, undo, true);
     }
 
-    /** @param freezeCoversAll whether the guest can freeze everything that is copied */
-    private JobResult copyPaused(String holder, LongSupplier copy, Runnable undo, boolean freezeCoversAll)
+    private JobResult copyPaused(String holder, LongSupplier copy, Runnable undo, boolean withDataDisks)
             throws InterruptedException {
         long deadline = System.nanoTime() + MAX_WAIT.toNanos();
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             awaitSettled(holder, deadline);
             Optional<Frozen> frozen = freeze(holder);
             try {
-                Optional<JobResult> result = attempt(holder, copy, undo, freezeCoversAll ? frozen : Optional.empty());
+                Optional<JobResult> result = attempt(
+                        holder,
+                        copy,
+                        undo,
+                        frozen.filter(it -> !withDataDisks || it.channel().freezesAllDisks()));
                 if (result.isPresent()) {
                     return result.get();
                 }

@@ -5,6 +5,7 @@ import dev.vt.agent.boot.BootOutcome.PlatformFailure;
 import dev.vt.agent.boot.VmProvisioner;
 import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.state.StateFiles;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
@@ -388,6 +389,7 @@ public final class Instances {
     public void clear(String instanceId) {
         node.host().driver(instanceId, null).destroy(instanceId);
         node.host().network().detach(instanceId);
+        node.host().scratch().delete(instanceId);
         node.host().memory().release(instanceId);
         node.host().images().unpin(instanceId);
     }
@@ -440,6 +442,22 @@ public final class Instances {
             log.debug("could not read the usage of an instance instance={}", instanceId, e);
             return Optional.empty();
         }
+    }
+
+    /** Empties the CD-ROM drive of a VM that has started with an ISO. Idempotent. */
+    public void eject(String instanceId) {
+        record(instanceId)
+                .filter(known -> known.phase().isRunning() || known.phase() == Phase.PAUSED)
+                .map(known -> known.desired().workload())
+                .filter(spec -> GuestSetup.of(spec).iso() != null)
+                .ifPresent(spec -> {
+                    try {
+                        node.host().driver(instanceId, spec).eject(instanceId);
+                        node.host().scratch().deleteIso(instanceId);
+                    } catch (IOException | VmDriverException e) {
+                        log.warn("could not eject the iso vm={}", instanceId, e);
+                    }
+                });
     }
 
     /** See {@link GuestAccess#attachedDisk}. */

@@ -188,7 +188,9 @@ public final class Agent implements AutoCloseable {
         this.network = new TapNetwork(
                 identity.nodeId(),
                 () -> hostNetwork.map(HostNetwork::isIsolated).orElse(false));
-        this.scratch = new ScratchDisks(options.dataDir().resolve("scratch"));
+        this.scratch = new ScratchDisks(
+                options.dataDir().resolve("scratch"),
+                options.runDir().resolve("secrets").resolve(ScratchDisks.IN_MEMORY));
         this.secrets = new SecretVersions(options.runDir().resolve("secrets"), servers);
         Path logDirectory = options.dataDir().resolve("logs");
         this.logs = new LogStore(logDirectory, timeline, this::redacted, LogLimits.of(logDirectory));

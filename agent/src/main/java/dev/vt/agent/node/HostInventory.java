@@ -2,6 +2,7 @@ package dev.vt.agent.node;
 
 import dev.vt.agent.pool.Pool;
 import dev.vt.api.node.DataDisk;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.SleepStatus;
@@ -61,6 +62,7 @@ final class HostInventory {
                                         RunOnce.CAPABILITY,
                                         VmBackupJob.CAPABILITY,
                                         DataDisk.CAPABILITY,
+                                        GuestSetup.CAPABILITY,
                                         SleepStatus.CAPABILITY))
                         .toList());
     }

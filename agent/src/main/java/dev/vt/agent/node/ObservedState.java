@@ -14,6 +14,7 @@ import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;
 import dev.vt.agent.vm.Vms;
 import dev.vt.agent.volume.Volumes;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.api.node.SleepStatus;
@@ -55,6 +56,7 @@ record ObservedState(
         addInstances(json.putArray("instances"));
         HostUsage.read().ifPresent(host -> json.set("host", Json.toTree(host)));
         json.set("disk", Json.toTree(disk()));
+        json.set(GuestSetup.OBSERVED_AGENTS, vms.guestAgents());
         addStarts(json.putObject("starts"));
         problems().forEach(json.putObject("conditions")::put);
         json.set("identity", credentials.observed());

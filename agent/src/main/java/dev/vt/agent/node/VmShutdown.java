@@ -5,6 +5,7 @@ import dev.vt.agent.instance.InstanceStore;
 import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.network.TapNetwork;
 import dev.vt.agent.secret.SecretVersions;
+import dev.vt.runtime.GuestAgent;
 import dev.vt.runtime.Timeouts;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
@@ -54,13 +55,13 @@ public final class VmShutdown {
         TapNetwork network = new TapNetwork(identity.nodeId(), () -> false);
         network.retainOnly(Set.of());
         network.releaseHost(identity.overlayIpv6());
-        new ScratchDisks(scratchDir).retainOnly(Set.of());
+        new ScratchDisks(scratchDir, secrets.resolve(ScratchDisks.IN_MEMORY)).retainOnly(Set.of());
         SecretVersions.forget(secrets);
     }
 
     private static void stop(VmDriver driver, VmState vm) {
         try {
-            if (vm.phase() == VmState.Phase.RUNNING) {
+            if (vm.phase() == VmState.Phase.RUNNING && !stopsByGuestAgent(driver, vm)) {
                 askToStop(driver, vm);
             }
         } catch (VmDriverException | IOException e) {
@@ -71,6 +72,23 @@ public final class VmShutdown {
             driver.destroy(vm.id());
             log.info("vm stopped vm={}", vm.id());
         }
+    }
+
+    private static boolean stopsByGuestAgent(VmDriver driver, VmState vm) throws InterruptedException {
+        GuestAgent agent = driver.guestAgent(vm.id()).orElse(null);
+        try {
+            if (agent == null || !agent.isListening()) {
+                return false;
+            }
+            if (agent.isFrozen(GRACE)) {
+                agent.thaw(GRACE);
+            }
+            agent.shutDown(GRACE);
+        } catch (IOException e) {
+            log.info("guest agent does not respond vm={}", vm.id());
+            return false;
+        }
+        return driver.awaitExit(vm.id(), GRACE);
     }
 
     /** Sends a stop request, or presses the power button of a guest without vt's init. */

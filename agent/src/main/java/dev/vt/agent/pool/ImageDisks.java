@@ -9,6 +9,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -154,6 +155,38 @@ public final class ImageDisks {
                         "the image's disk cannot be read: rdsquashfs exited with status " + process.exitValue());
             }
             return at;
+        }
+    }
+
+    /**
+     * Copies the image's ISO, the only file in {@code /disk}, to an empty file.
+     *
+     * @throws ToolException if there is no such file, or it is not an ISO
+     * @throws PoolException if this node lacks the free space or a required program
+     */
+    public void copyIso(Path image, Path target) throws InterruptedException {
+        try {
+            long freeBytes = Files.getFileStore(target).getUsableSpace();
+            Process process = sandbox.program(image, COPY_LIMIT, List.of("rdsquashfs", "-c", file(image), "/dev/stdin"))
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            try (InputStream bytes = new BufferedInputStream(process.getInputStream(), CHUNK);
+                    RandomAccessFile file = new RandomAccessFile(target.toFile(), "rw")) {
+                bytes.mark(DiskHeader.BYTES);
+                if (!DiskHeader.isIso(bytes.readNBytes(DiskHeader.BYTES))) {
+                    throw new ToolException("the file in the ISO's image is neither ISO 9660 nor UDF");
+                }
+                bytes.reset();
+                long length = copy(process, bytes, target, freeBytes);
+                if (length > freeBytes) {
+                    throw new PoolException(PoolException.Problem.POOL_LOW_SPACE, "no free space for the ISO");
+                }
+                file.setLength(length);
+            } finally {
+                process.destroyForcibly();
+            }
+        } catch (IOException e) {
+            throw PoolException.failed("copy an ISO out of an image", e);
         }
     }
 }

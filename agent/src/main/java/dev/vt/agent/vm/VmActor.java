@@ -8,6 +8,7 @@ import dev.vt.agent.diskjob.JobThread;
 import dev.vt.agent.instance.Instances;
 import dev.vt.agent.instance.ReportedStatus;
 import dev.vt.agent.state.StateFiles;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
 import dev.vt.api.node.PlannedVm;
@@ -269,6 +270,9 @@ final class VmActor {
         PlannedVm wanted = record().desired();
         if (wanted.diskMade()) {
             disks.expect(wanted.vmId());
+        }
+        if (wanted.spec() != null && GuestSetup.of(wanted.spec()).iso() == null) {
+            runs.eject(wanted.vmId());
         }
         if (reconcileOperation(wanted)) {
             return;

@@ -3,6 +3,7 @@ package dev.vt.agent.vm;
 import dev.vt.agent.boot.BootException;
 import dev.vt.agent.boot.BootOutcome;
 import dev.vt.agent.boot.BootResources;
+import dev.vt.agent.disk.ScratchDisks;
 import dev.vt.agent.pool.FileSystemTools;
 import dev.vt.agent.pool.ImageDisks;
 import dev.vt.agent.pool.Pool;
@@ -15,7 +16,9 @@ import dev.vt.api.node.PlannedVm;
 import dev.vt.images.disk.DiskException;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.channel.GuestConfig;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,16 +41,17 @@ public final class VmDisks implements BootResources.Scratch {
     private static final int MAX_DETAIL_LENGTH = 400;
 
     private static final String GAP = "-gap";
+    private static final String ISO = "-iso";
 
     private final Pools pools;
     private final Pool pool;
     private final FileSystemTools tools;
     private final ImageDisks images;
-    private final BootResources.Scratch boots;
+    private final ScratchDisks boots;
     private final Set<String> made = ConcurrentHashMap.newKeySet();
 
     /** @param boots provides the disks that last for one boot */
-    public VmDisks(Pools pools, FileSystemTools tools, BootResources.Scratch boots) {
+    public VmDisks(Pools pools, FileSystemTools tools, ScratchDisks boots) {
         this.boots = boots;
         this.pools = pools;
         this.pool = pools.ofRootDisks();
@@ -91,6 +95,32 @@ public final class VmDisks implements BootResources.Scratch {
                 throw refused(e.getMessage() + "; then create a VM from the new image", e);
             }
         });
+    }
+
+    @Override
+    public Path blank(String vmId, long bytes) throws InterruptedException {
+        return device(vmId, bytes, disk -> {});
+    }
+
+    @Override
+    public Path iso(String vmId, Path image) throws InterruptedException {
+        Path file = boots.file(vmId + ISO);
+        try {
+            Files.deleteIfExists(file);
+            images.copyIso(image, Files.createFile(file));
+            return file;
+        } catch (ToolException e) {
+            throw refused(e.getMessage() + "; stop the VM, and run 'vt vms update' with --iso or --eject", e);
+        } catch (PoolException e) {
+            throw failed(e);
+        } catch (IOException e) {
+            throw new BootException("driver_start_failed", "disk_full", e);
+        }
+    }
+
+    @Override
+    public void deleteIso(String vmId) {
+        boots.delete(vmId + ISO);
     }
 
     private static BootException refused(String why, @Nullable Exception cause) {
@@ -238,6 +268,7 @@ public final class VmDisks implements BootResources.Scratch {
     public void delete(String vmId) {
         boots.delete(vmId);
         boots.delete(vmId + GAP);
+        deleteIso(vmId);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.vt.agent.vm;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.agent.actor.Supervisor;
 import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.instance.InstanceReport;
@@ -10,11 +11,13 @@ import dev.vt.agent.state.StateFiles;
 import dev.vt.agent.vmbackup.DiskArchive;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.api.node.PlannedVm;
+import dev.vt.kernel.Json;
 import dev.vt.runtime.channel.GuestChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -145,6 +148,21 @@ public final class Vms {
     /** Returns the current run of each VM that has one. */
     public List<Instances.View> views() {
         return runs.views();
+    }
+
+    /** Returns the state of the guest agent of each VM that boots by firmware, for heartbeats. */
+    public ObjectNode guestAgents() {
+        ObjectNode agents = Json.object();
+        actors.forEach((vmId, actor) -> {
+            // Read first, so that the state of one run is never reported for the next.
+            int epoch = actor.record().lastEpoch();
+            runs.anyChannel(vmId)
+                    .flatMap(GuestChannel::guestAgent)
+                    .ifPresent(state -> agents.putObject(vmId)
+                            .put("run_epoch", epoch)
+                            .put("state", state.name().toLowerCase(Locale.ROOT)));
+        });
+        return agents;
     }
 
     /** Returns the channel of a running VM, for exec sessions. Waits briefly for one that is about to resume. */

@@ -30,7 +30,8 @@ class CloudInitTest {
                 spec,
                 List.of(
                         new VmSpec.Nic("tap0", "02:00:00:00:00:01", 1420),
-                        new VmSpec.Nic("tap1", "02:00:00:00:00:02", 9000)));
+                        new VmSpec.Nic("tap1", "02:00:00:00:00:02", 9000)),
+                new byte[0]);
         assertThat(text(files, "meta-data")).isEqualTo("""
                 {"instance-id":"vm_1","local-hostname":"own","public-keys":["ssh-ed25519 AAAA me"]}""");
         assertThat(text(files, "network-config")).isEqualTo(Json.parse("""
@@ -60,7 +61,8 @@ class CloudInitTest {
                 Json.MAPPER.treeToValue(vm, WorkloadSpec.class),
                 List.of(
                         new VmSpec.Nic("tap0", "02:00:00:00:00:01", 1420),
-                        new VmSpec.Nic("tap1", "02:00:00:00:00:02", 1500)));
+                        new VmSpec.Nic("tap1", "02:00:00:00:00:02", 1500)),
+                new byte[0]);
         assertThat(Json.parse(text(files, "network-config"))).isEqualTo(Json.parse("""
                 {"version": 1, "config": [
                   {"type": "physical", "name": "eth0", "mac_address": "02:00:00:00:00:01", "mtu": 1420, "accept-ra": false, "subnets": [

@@ -15,7 +15,7 @@ class ScratchDisksTest {
 
     @Test
     void scratchDisksAreEmptySparseFileSystems(@TempDir Path directory) throws Exception {
-        ScratchDisks disks = new ScratchDisks(directory);
+        ScratchDisks disks = new ScratchDisks(directory, directory.resolve("memory"));
         Path first = disks.create("inst_1", SIZE);
         Files.write(first, new byte[] {1}); // data from one boot must not survive to the next
         for (Path disk : List.of(disks.create("inst_1", SIZE), disks.create("inst_2", SIZE))) {

@@ -15,6 +15,7 @@ import dev.vt.gossip.Addresses;
 import dev.vt.gossip.Gossip;
 import dev.vt.gossip.GossipKey;
 import dev.vt.gossip.HealthProbe;
+import dev.vt.gossip.PingTiming;
 import dev.vt.gossip.ProbeResult;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -92,7 +93,7 @@ class NodeMembershipTest {
                             added.address().toString()),
                     List.of(KEY),
                     List.of(),
-                    3);
+                    PingTiming.of(3, false));
             send(Membership.newBuilder()
                     .setAdvertisedAddress(HOST.getHostAddress())
                     .addGossipKeys(ByteString.copyFrom(KEY.encoded()))

@@ -135,7 +135,7 @@ public record Workloads(
     }
 
     public Workloads firmware(String firmware, String... sshKeys) {
-        return boot(new WorkloadSpec.Boot(null, null, "snapshot", firmware, List.of(sshKeys), false));
+        return boot(new WorkloadSpec.Boot(null, null, "snapshot", firmware, List.of(sshKeys), false, null));
     }
 
     private Workloads boot(WorkloadSpec.Boot newBoot) {

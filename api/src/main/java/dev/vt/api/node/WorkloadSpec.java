@@ -155,6 +155,11 @@ public record WorkloadSpec(
             this(ref, repository, indexDigest, digest, os, arch, false);
         }
 
+        /** Returns whether there is nothing to pull, because the VM started with an empty disk. */
+        public boolean hasNoContent() {
+            return digest.isEmpty();
+        }
+
         public Image withoutPullAlways() {
             return new Image(ref, repository, indexDigest, digest, os, arch);
         }
@@ -427,6 +432,7 @@ public record WorkloadSpec(
      *     for a root file system
      * @param sshKeys the public keys, in OpenSSH format, that the system on that disk authorizes
      * @param nested whether the guest may run VMs of its own; only for standalone VMs
+     * @param guest absent if the VM has never had user data and has no ISO
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -438,7 +444,9 @@ public record WorkloadSpec(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> sshKeys,
 
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            boolean nested) {
+            boolean nested,
+
+            @Nullable GuestSetup guest) {
         /** The driver capability that {@link #nested} requires. Agents that ignore the setting do not report it. */
         public static final String NESTED_CAPABILITY = "nested_virtualization";
 
@@ -450,7 +458,7 @@ public record WorkloadSpec(
 
         /** Creates the settings for booting a root file system. */
         public Boot(@Nullable String driver, @Nullable String kernelBundle, String start) {
-            this(driver, kernelBundle, start, null, List.of(), false);
+            this(driver, kernelBundle, start, null, List.of(), false, null);
         }
     }
 }

@@ -34,18 +34,10 @@ final class ImportOptions {
      */
     Doc create(Session session, Map<String, Object> body, Map<String, Object> resources, Supplier<Doc> send) {
         if (source == null) {
-            if (sha256 != null) {
-                throw usage("--sha256 requires a file or URL to import", "remove --sha256");
-            }
+
             return send.get();
         }
-        String name = String.valueOf(body.get("name"));
-        if (!session.api()
-                .list(ApiClient.path("/v1/vms", "name", name), "looking for VM " + name)
-                .isEmpty()) {
-            throw new CliException(
-                    CliError.of("conflict", 5, "name_taken", "VM " + name + " already exists", "choose another name"));
-        }
+        requireFreeName(session, String.valueOf(body.get("name")));
         DiskImports.Result disk = DiskImports.disk(session, source, sha256);
         body.put("image", disk.image());
         body.computeIfAbsent("firmware", _ -> disk.firmware());
@@ -63,6 +55,22 @@ final class ImportOptions {
                     + " --firmware " + body.get("firmware") + " --disk " + (needed >> 20) + "Mi"));
             throw e;
         }
+    }
+
+    /** Fails before a long import instead of after it. */
+    static void requireFreeName(Session session, String name) {
+        if (!session.api()
+                .list(ApiClient.path("/v1/vms", "name", name), "looking for VM " + name)
+                .isEmpty()) {
+            throw new CliException(
+                    CliError.of("conflict", 5, "name_taken", "VM " + name + " already exists", "choose another name"));
+        }
+    }
+
+    /** Returns the checksum unless it is that of an imported disk. */
+    @Nullable
+    String otherChecksum() {
+        return source == null ? sha256 : null;
     }
 
     private static CliException usage(String message, String fix) {

@@ -90,7 +90,8 @@ public final class VmCli implements ResourceProvider {
         vms.add("resume", () -> new VmCommands.ChangeState("resume"));
         vms.add("console", VmConsoleCommand::new)
                 .example("Open a shell", "vt vms console db")
-                .example("Run a command", "vt vms console db -- df -h");
+                .example("Run a command", "vt vms console db -- df -h")
+                .example("Open the graphical console", "vt vms console own --graphical");
         vms.add("logs", VmLogsCommand::new);
         vms.addParent("snapshots", "Manage the snapshots of a VM's disk", VmCli::addSnapshotsCommands);
         vms.renamed("snapshot", "snapshots create");

@@ -85,7 +85,7 @@ final class VmCommands {
                 .finish(session, wait, Receipt.inCluster(session, sentence, response, next));
     }
 
-    @Command(name = "create", description = "Create a VM from an OCI image, a disk file or a template")
+    @Command(name = "create", description = "Create a VM from an OCI image, a disk file, an ISO or a template")
     @SuppressWarnings("NullAway.Init")
     static final class Create extends VtCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "Unique VM name; other VMs resolve it as NAME.vm")
@@ -120,6 +120,9 @@ final class VmCommands {
                 description =
                         "File of SSH public keys to authorize in a --firmware VM, for example ~/.ssh/id_ed25519.pub")
         private @Nullable Path sshKeys;
+
+        @Mixin
+        private GuestOptions guest;
 
         @Option(
                 names = "--template",
@@ -171,11 +174,12 @@ final class VmCommands {
             if (wait.isRequested() && !start) {
                 throw usage("--wait requires --start");
             }
-            if (Stream.of(image != null, template != null, imported.isGiven())
-                            .filter(given -> given)
-                            .count()
-                    != 1) {
-                throw usage("specify exactly one of --image, --import and --template");
+            long sources = Stream.of(image != null, template != null, imported.isGiven())
+                    .filter(given -> given)
+                    .count();
+            if (sources > 1 || sources == 0 && !guest.hasIso()) {
+                throw usage(
+                        "specify exactly one of --image, --import and --template, or --iso to install on an empty disk");
             }
             Map<String, Object> body = new LinkedHashMap<>(Map.of("name", name));
             if (image != null) {
@@ -213,6 +217,10 @@ final class VmCommands {
             if (driver != null) {
                 body.put("driver", driver);
             }
+            if (guest.importsIso(session)) {
+                ImportOptions.requireFreeName(session, name);
+            }
+            guest.addTo(session, body, imported.otherChecksum());
             Doc response = imported.create(
                     session, body, resources, () -> session.change("POST", PATH, body, "creating VM " + name));
             return start
@@ -343,10 +351,19 @@ final class VmCommands {
         private boolean noNested;
 
         @Mixin
+        private GuestOptions guest;
+
+        @Option(names = "--eject", description = "Eject the ISO; the VM may be running")
+        private boolean eject;
+
+        @Option(names = "--sha256", paramLabel = "HEX", description = "Checksum that the file of --iso must have")
+        private @Nullable String sha256;
+
+        @Mixin
         private MetadataOptions metadata;
 
         @Override
-        protected int run(Session session) {
+        protected int run(Session session) throws IOException {
             Map<String, Object> body = new LinkedHashMap<>();
             if (metadata.name != null) {
                 body.put("name", metadata.name);
@@ -361,6 +378,13 @@ final class VmCommands {
             if (nested || noNested) {
                 body.put("nested_virtualization", nested);
             }
+            if (eject && guest.hasIso()) {
+                throw usage("--iso and --eject are mutually exclusive");
+            }
+            if (eject) {
+                body.put("iso", "");
+            }
+            guest.addTo(session, body, sha256);
             if (!size.body().isEmpty()) {
                 body.put("resources", size.body());
             }

@@ -43,6 +43,7 @@ import dev.vt.control.compute.vm.VmRestores;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vm.VmsOfNode;
 import dev.vt.control.compute.vm.api.VmFeature;
+import dev.vt.control.compute.vm.guest.UserDataVault;
 import dev.vt.control.compute.vm.scheduling.VmMoves;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmStatus;
@@ -91,6 +92,7 @@ public final class ComputeDomain {
     private final VmBackupLookup vmBackups;
     private final DeployLookup deploys;
     private final VmOperations vmOperations;
+    private final UserDataVault userData;
     private final FenceHook fenceHook;
     private final HaStatuses haStatuses;
     private final ExecRelays execRelays;
@@ -148,8 +150,10 @@ public final class ComputeDomain {
                 vmBackups,
                 haStatuses,
                 () -> !cluster.committedConfig().backup().stores().isEmpty(),
+                fleet.heartbeats,
                 context.clock());
         this.vmRestores = new VmRestores(state);
+        this.userData = new UserDataVault(state, cluster.keys, context.random());
         this.vmOperations = new VmOperations(state);
         this.vmReports = new VmReports(vms, vmOperations, context.system(), peers.role()::executes);
         this.usage = new UsageFeature(
@@ -204,6 +208,7 @@ public final class ComputeDomain {
                         diskSpace,
                         moves,
                         links,
+                        userData,
                         apps.images::resolveForOperator,
                         context.clock()),
                 new DiskTransferFeature(
@@ -272,7 +277,14 @@ public final class ComputeDomain {
                         context.clock()),
                 nodeVms,
                 vmReports,
-                new SecretFileDelivery(instances, apps.secretDelivery, forwarding, context.system(), cluster.metrics),
+                new SecretFileDelivery(
+                        instances,
+                        apps.secretDelivery,
+                        forwarding,
+                        nodeVms,
+                        userData,
+                        context.system(),
+                        cluster.metrics),
                 pulls::answer,
                 vmOperations::isParty,
                 execRelays,
@@ -308,7 +320,8 @@ public final class ComputeDomain {
                     Owner.NONE,
                     place == null ? "" : place.nodeId(),
                     vm.status() == VmStatus.RUNNING,
-                    vm.status().word());
+                    vm.status().word(),
+                    vm.definition().image().firmware() != null);
         });
     }
 }

@@ -6,6 +6,7 @@ import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.compute.log.LogForwarding;
+import dev.vt.control.compute.vm.guest.UserDataVault;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.iam.audit.Audit;
@@ -20,11 +21,13 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Delivers an instance's secrets file to the node that runs the instance. A delivery that cannot be audited is refused. */
+/** Delivers an instance's secrets file, or a VM's user data, to the node that runs it. A delivery that cannot be audited is refused. */
 record SecretFileDelivery(
         Instances instances,
         SecretDelivery delivery,
         LogForwarding forwarding,
+        NodeVms vms,
+        UserDataVault userData,
         SystemMutations mutations,
         ServerMetrics metrics)
         implements Sources.SecretFiles {
@@ -50,9 +53,12 @@ record SecretFileDelivery(
 
     private Optional<byte[]> deliver(String nodeId, String instanceId, String versionId) {
         Optional<String> forwarder = NodePlan.LogForwarder.name(instanceId);
-        boolean holds = forwarder
-                .map(name -> forwarding.uses(name, versionId))
-                .orElseGet(() -> instances.holdsSecrets(nodeId, instanceId, versionId));
+        boolean isUserData = UserDataVault.isId(versionId);
+        boolean holds = isUserData
+                ? vms.hasUserData(nodeId, instanceId, versionId)
+                : forwarder
+                        .map(name -> forwarding.uses(name, versionId))
+                        .orElseGet(() -> instances.holdsSecrets(nodeId, instanceId, versionId));
         Owner owner = instances
                 .find(instanceId)
                 .map(instance -> Owner.org(Objects.requireNonNull(instance.row().orgId())))
@@ -65,6 +71,9 @@ record SecretFileDelivery(
         }
         if (!holds) {
             return Optional.empty();
+        }
+        if (isUserData) {
+            return userData.open(versionId);
         }
         try {
             Optional<SecretBytes> opened =

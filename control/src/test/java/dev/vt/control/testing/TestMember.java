@@ -116,6 +116,7 @@ public final class TestMember implements AutoCloseable {
                         List.of(
                                 "pause",
                                 "firmware_boot",
+                                "guest_setup",
                                 "live_migration",
                                 "tasks",
                                 "data_disks",

@@ -1,8 +1,10 @@
 package dev.vt.runtime.channel;
 
 import dev.vt.runtime.ByteChannelPair;
+import dev.vt.runtime.GuestAgent;
 import dev.vt.runtime.SavedGuest;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The control channel of one VM, opened and closed by the VM's owner. Thread-safe. It reads and writes on its own
@@ -102,6 +104,16 @@ public interface GuestChannel extends AutoCloseable {
      * @throws ChannelException {@code LOST} if there is no reply
      */
     boolean freeze(String fsUuid, Duration thawAfter, Duration timeout) throws InterruptedException;
+
+    /** Returns whether {@link #freeze} covers the file systems on all disks, not only the named one. */
+    default boolean freezesAllDisks() {
+        return false;
+    }
+
+    /** Returns the state of the QEMU guest agent; empty for a guest that runs vt's init. */
+    default Optional<GuestAgent.State> guestAgent() {
+        return Optional.empty();
+    }
 
     /** Ends a {@link #freeze}, including one that is still pending. */
     void thaw(String fsUuid);

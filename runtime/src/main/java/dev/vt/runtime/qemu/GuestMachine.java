@@ -6,6 +6,7 @@ import dev.vt.kernel.GuestCpu;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmSnapshot;
+import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.host.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id {@link TemplateShape#machineId}, which is all that an agent of an earlier release writes and reads
  * @param details null if such an agent wrote the description; its guests see every feature of their host
+ * @param peripherals whether it has {@link VmSpec.Peripherals}; agents of earlier releases start guests without them
  */
-record GuestMachine(String id, @Nullable Details details) {
+record GuestMachine(String id, @Nullable Details details, boolean peripherals) {
     /** In a snapshot's directory. */
     private static final String FILE = "machine.json";
 
@@ -29,7 +31,7 @@ record GuestMachine(String id, @Nullable Details details) {
     record Details(String qemu, String devices, GuestCpu cpu) {}
 
     ObjectNode toJson() {
-        ObjectNode json = Json.object().put("machine", id);
+        ObjectNode json = Json.object().put("machine", id).put("peripherals", peripherals);
         return details == null ? json : json.set("details", Json.toTree(details));
     }
 
@@ -42,7 +44,8 @@ record GuestMachine(String id, @Nullable Details details) {
                                 details.path("qemu").asText(),
                                 details.path("devices").asText(),
                                 GuestCpu.parse(details.path("cpu")))
-                        : null);
+                        : null,
+                json.path("peripherals").asBoolean());
     }
 
     void write(Path snapshotDirectory) throws IOException {
@@ -53,10 +56,15 @@ record GuestMachine(String id, @Nullable Details details) {
         try {
             return fromJson(Json.parse(Files.readAllBytes(snapshot.directory().resolve(FILE))));
         } catch (NoSuchFileException e) {
-            return new GuestMachine(snapshot.machine(), null);
+            return new GuestMachine(snapshot.machine(), null, false);
         } catch (IOException | IllegalArgumentException e) {
             throw new VmDriverException(VmDriverException.Kind.PERMANENT, "snapshot", "the snapshot is unreadable", e);
         }
+    }
+
+    /** Returns the spec without the devices that the guest did not start with. */
+    VmSpec fit(VmSpec spec) {
+        return peripherals ? spec : spec.withPeripherals(null);
     }
 
     /** Returns why the guest cannot resume in this shape, as far as that is known before QEMU has started. */

@@ -130,11 +130,17 @@ final class MigrationStreams {
     }
 
     /** @param machine returns the QEMU to start for the guest that the source describes */
-    void receive(VmSpec spec, TemplateShape shape, Function<GuestMachine, Machine> machine, ByteChannelPair source) {
+    void receive(
+            VmSpec spec,
+            Function<VmSpec, TemplateShape> shapes,
+            Function<GuestMachine, Machine> machine,
+            ByteChannelPair source) {
         try (MigrationTunnel tunnel = new MigrationTunnel(source, machines.run(spec.id()), machines.uid(spec.id()))) {
             GuestMachine guest = GuestMachine.fromJson(tunnel.await(Timeouts.VMM));
+            VmSpec fitted = guest.fit(spec);
+            TemplateShape shape = shapes.apply(fitted);
             MigrationTarget.refuse(tunnel, guest.obstacleIn(shape));
-            QemuVm vm = machines.launchUnsealed(spec, shape.accelerator(), machine.apply(guest));
+            QemuVm vm = machines.launchUnsealed(fitted, shape.accelerator(), machine.apply(guest));
             MigrationTarget.refuse(tunnel, guest.obstacleOn(shape.cpuQuery().of(vm)));
             new MigrationTarget(vm, tunnel).receive();
         } catch (MigrationTarget.IncompatibleException e) {

@@ -224,7 +224,7 @@ final class QemuCommand {
                 "-chardev",
                 "socket,id=ctl,path=" + CONTROL_SOCKET + ",server=on,wait=off",
                 "-device",
-                virtio(spec, "serial") + ",max_ports=2",
+                virtio(spec, "serial") + ",max_ports=" + (spec.peripherals() == null ? 2 : 3),
                 "-device",
                 "virtserialport,chardev=ctl,name=vt.ctl.0",
                 "-object",
@@ -255,6 +255,10 @@ final class QemuCommand {
             addDisk(argv, spec, i, spec.disks().get(i), FIRST_DISK_FD + i);
         }
         addNics(argv, spec);
+        VmSpec.Peripherals peripherals = spec.peripherals();
+        if (peripherals != null) {
+            argv.addAll(PeripheralDevices.arguments(peripherals));
+        }
     }
 
     private static void addDisk(List<String> argv, VmSpec spec, int index, VmSpec.Disk disk, int descriptor) {

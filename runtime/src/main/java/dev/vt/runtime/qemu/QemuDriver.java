@@ -7,9 +7,11 @@ import dev.vt.runtime.BaseSnapshot;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.Capability;
 import dev.vt.runtime.DriverFacts;
+import dev.vt.runtime.GuestAgent;
 import dev.vt.runtime.KernelBundle;
 import dev.vt.runtime.Migration;
 import dev.vt.runtime.SnapshotWriter;
+import dev.vt.runtime.UnixChannel;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
@@ -126,7 +128,7 @@ public final class QemuDriver implements VmDriver {
             }
             case VmSpec.Firmware firmware -> {
                 List<String> argv = QemuCommand.firmware(config.binary(), spec, accelerator);
-                yield new Machine(argv, NOTHING, FirmwareFiles.of(firmware));
+                yield new Machine(argv, iso(spec), FirmwareFiles.of(firmware));
             }
         };
     }
@@ -134,6 +136,13 @@ public final class QemuDriver implements VmDriver {
     /** Returns the file to open as descriptor 4 for a restored or migrated VM. */
     private static Path firmware(VmSpec spec) {
         return spec.boot() instanceof VmSpec.Firmware firmware ? FirmwareFiles.of(firmware) : NOTHING;
+    }
+
+    /** Returns the file to open as descriptor 3 for a VM that is not restored from a file. */
+    private static Path iso(VmSpec spec) {
+        return Optional.ofNullable(spec.peripherals())
+                .map(VmSpec.Peripherals::iso)
+                .orElse(NOTHING);
     }
 
     /** Creates the VM from which a template is saved. */
@@ -285,7 +294,8 @@ public final class QemuDriver implements VmDriver {
             return new GuestMachine(
                     shape.machineId(),
                     new GuestMachine.Details(
-                            version, shape.devicesId(), shape.cpuQuery().of(vm)));
+                            version, shape.devicesId(), shape.cpuQuery().of(vm)),
+                    vm.spec().peripherals() != null);
         } catch (IOException e) {
             throw new VmDriverException(Kind.TRANSIENT, "api", "QEMU did not report its version and CPU", e);
         }
@@ -317,7 +327,8 @@ public final class QemuDriver implements VmDriver {
             command(vm, "stop", Phase.PAUSED);
         }
         try {
-            GuestMachine guest = contents == VmSnapshot.Contents.FULL ? describe(vm) : new GuestMachine("", null);
+            GuestMachine guest =
+                    contents == VmSnapshot.Contents.FULL ? describe(vm) : new GuestMachine("", null, false);
             return SnapshotWriter.write(vm.spec(), contents, name(), guest.id(), target, directory -> {
                 guest.write(directory);
                 streams.save(vmId, stream -> StateFiles.write(directory.resolve(STATE), stream));
@@ -336,11 +347,16 @@ public final class QemuDriver implements VmDriver {
                 || !snapshot.driver().equals(name())) {
             throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot has no memory of a QEMU VM", null);
         }
+        if (!iso(spec).equals(NOTHING)) {
+            throw new VmDriverException(
+                    Kind.PERMANENT, "snapshot", "memory cannot be restored with an ISO in the drive", null);
+        }
         GuestMachine guest = GuestMachine.read(snapshot);
-        List<String> argv = QemuCommand.restore(config.binary(), version(), spec, selfTest.accelerator());
+        VmSpec fitted = guest.fit(spec);
+        List<String> argv = QemuCommand.restore(config.binary(), version(), fitted, selfTest.accelerator());
         Machine machine =
                 new Machine(continuing(guest, argv), snapshot.directory().resolve(STATE), firmware(spec));
-        streams.restore(spec, shape(spec), guest, machine);
+        streams.restore(fitted, shape(fitted), guest, machine);
     }
 
     @Override
@@ -377,6 +393,27 @@ public final class QemuDriver implements VmDriver {
     @Override
     public ByteChannelPair serial(String vmId) throws IOException {
         return machines.require(vmId).serial();
+    }
+
+    @Override
+    public Optional<ByteChannelPair> display(String vmId) throws IOException {
+        return machines.require(vmId).spec().peripherals() == null
+                ? Optional.empty()
+                : Optional.of(UnixChannel.connect(machines.run(vmId).resolve(PeripheralDevices.DISPLAY_SOCKET)));
+    }
+
+    @Override
+    public Optional<GuestAgent> guestAgent(String vmId) {
+        return machines.find(vmId)
+                .filter(vm -> vm.spec().peripherals() != null)
+                .map(vm -> new GuestAgentClient(
+                        machines.run(vmId).resolve(PeripheralDevices.AGENT_SOCKET),
+                        () -> PeripheralDevices.isAgentPortOpen(vm)));
+    }
+
+    @Override
+    public void eject(String vmId) throws IOException {
+        PeripheralDevices.eject(machines.require(vmId));
     }
 
     @Override
@@ -429,9 +466,15 @@ public final class QemuDriver implements VmDriver {
     public void migrateFrom(VmSpec spec, ByteChannelPair source) {
         requireAbsent(spec);
         Accelerator accelerator = selfTest.accelerator();
-        List<String> argv = QemuCommand.incoming(config.binary(), spec, accelerator);
         streams.receive(
-                spec, shape(spec), guest -> new Machine(continuing(guest, argv), NOTHING, firmware(spec)), source);
+                spec,
+                this::shape,
+                guest -> {
+                    VmSpec fitted = guest.fit(spec);
+                    List<String> argv = QemuCommand.incoming(config.binary(), fitted, accelerator);
+                    return new Machine(continuing(guest, argv), iso(fitted), firmware(fitted));
+                },
+                source);
     }
 
     @Override

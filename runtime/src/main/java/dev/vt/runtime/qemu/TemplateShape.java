@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The properties that must match for one VM to be restored from another's state. QEMU rejects the stream of a different
  * machine or, worse, accepts it.
  *
- * @param machine {@code microvm}, or the firmware that a {@code q35} boots by
+ * @param machine {@code microvm}, or the firmware that a {@code q35} boots by and whether it has peripherals
  * @param bundleHash of {@code bundle.json}, which holds the hashes of kernel and init; empty where it does not matter
  * @param guestCpu what the guest sees; null where it does not matter
  * @param disks only their read-only flags and serials; the backing files differ for each VM
@@ -56,7 +56,9 @@ record TemplateShape(
         return new TemplateShape(
                 qemuVersion,
                 accelerator,
-                spec.boot() instanceof VmSpec.Firmware firmware ? firmware.name() : "microvm",
+                spec.boot() instanceof VmSpec.Firmware firmware
+                        ? firmware.name() + (spec.peripherals() == null ? "" : "+peripherals")
+                        : "microvm",
                 bundleHash,
                 cpu,
                 spec.vcpus(),

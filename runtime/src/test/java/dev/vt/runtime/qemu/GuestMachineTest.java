@@ -30,7 +30,8 @@ class GuestMachineTest {
     private static GuestMachine received() {
         GuestMachine sent = new GuestMachine(
                 "other flags",
-                new GuestMachine.Details("7.2.15", shape("7.2.15", 1, CPU).devicesId(), CPU));
+                new GuestMachine.Details("7.2.15", shape("7.2.15", 1, CPU).devicesId(), CPU),
+                false);
         return GuestMachine.fromJson(Json.parse(Json.bytes(sent.toJson())));
     }
 

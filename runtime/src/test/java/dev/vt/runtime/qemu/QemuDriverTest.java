@@ -3,6 +3,7 @@ package dev.vt.runtime.qemu;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.Capability;
 import dev.vt.runtime.Connections;
 import dev.vt.runtime.DriverFacts;
@@ -36,6 +37,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The contract with real guests: needs root, QEMU and a kernel bundle ({@code guest/bundle.sh}). */
 @Tag("roles")
@@ -375,6 +378,63 @@ class QemuDriverTest extends VmDriverContract {
         next.growDisk(spec.id(), 1, 3 << 20);
         next.destroy(spec.id());
         next.close();
+    }
+
+    /** The target always offers peripherals, but a guest that an earlier release started must arrive without them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFirmwareGuestIsAdoptedAndMigratesWithTheDevicesThatItStartedWith(boolean peripherals, @TempDir Path disks)
+            throws Exception {
+        Path iso = Files.write(disks.resolve("iso"), new byte[1 << 20]);
+        VmSpec here = firmware(disks.resolve("here")).withPeripherals(peripherals ? new VmSpec.Peripherals(iso) : null);
+        VmSpec there = firmware(disks.resolve("there")).withPeripherals(new VmSpec.Peripherals(null));
+        String id = here.id();
+        try (VmDriver first = newDriver()) {
+            first.create(here);
+            first.start(id);
+            awaitConsole(first, id, "hello from the disk");
+        }
+        try (VmDriver source = newDriver();
+                VmDriver target = newDriverElsewhere();
+                Connections connection = Connections.open()) {
+            try {
+                source.adopt();
+                source.eject(id);
+                source.eject(id);
+                FutureTask<Void> arrival = new FutureTask<>(() -> target.migrateFrom(there, connection.far()), null);
+                Thread.ofVirtual().start(arrival);
+                source.migrateTo(id, connection.near());
+                arrival.get(60, TimeUnit.SECONDS);
+                target.resume(id);
+                assertThat(target.guestAgent(id).isPresent()).isEqualTo(peripherals);
+                if (peripherals) {
+                    assertThat(target.guestAgent(id).orElseThrow().isListening())
+                            .isFalse();
+                    try (ByteChannelPair display = target.display(id).orElseThrow()) {
+                        assertThat(display.input().readNBytes(4)).asString().isEqualTo("RFB ");
+                    }
+                } else {
+                    assertThat(target.display(id)).isEmpty();
+                }
+            } finally {
+                source.destroy(id);
+                target.destroy(id);
+            }
+        }
+    }
+
+    private static VmSpec firmware(Path disk) throws IOException {
+        Files.write(disk, BootSector.saying("hello from the disk"));
+        return new VmSpec(
+                PREFIX + "devices",
+                "boot_1",
+                VmSpec.Firmware.BIOS,
+                1,
+                128L << 20,
+                100,
+                List.of(new VmSpec.Disk(disk, false, "boot", true)),
+                List.of(),
+                Map.of());
     }
 
     private static void awaitConsole(VmDriver driver, String id, String text) throws InterruptedException {

@@ -13,6 +13,7 @@ record MissingCapability(String ability, String fix) {
             case "nested_virtualization" ->
                 new MissingCapability("run VMs with nested virtualization", "load kvm_intel or kvm_amd with nested=1");
             case "live_migration" -> new MissingCapability("receive running VMs", "enable the qemu driver");
+            case "guest_setup" -> new MissingCapability("give VMs user data or an ISO", "upgrade vt");
             case "data_disks" -> new MissingCapability("attach data disks", "upgrade vt");
             case "vm_backups" -> new MissingCapability("back up and restore VMs", "upgrade vt");
             case "sleep" -> new MissingCapability("run processes with sleep_after", "upgrade vt");

@@ -1,6 +1,7 @@
 package dev.vt.control.apps.registry;
 
 import com.google.protobuf.ByteString;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.proto.RegistryCredentialsRequest;
 import dev.vt.api.proto.RegistryCredentialsResponse;
@@ -31,20 +32,27 @@ public final class NodePulls {
         Optional<WorkloadSpec> assigned = workloads
                 .apply(nodeId)
                 .filter(workload -> workload.instanceId().equals(request.getInstanceId())
-                        && workload.image().repository().equals(wanted))
+                        && imagesIn(workload, wanted).findAny().isPresent())
                 .findFirst();
         String orgId = assigned.map(WorkloadSpec::orgId).orElse("");
         // By digest, not by host: the host in a release may be that of a server that has since left or moved, and a
         // name that was external when the release was created may resolve to a server later.
-        if (assigned.isPresent()
-                && registries.builtInHolds(
-                        orgId, request.getRepository(), assigned.get().image().digest())) {
+        if (assigned.stream()
+                .flatMap(workload -> imagesIn(workload, wanted))
+                .anyMatch(image -> registries.builtInHolds(orgId, request.getRepository(), image.digest()))) {
             return builtIn(request.getRepository());
         }
         if (registries.builtIn().contains(host)) {
             throw new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "this node has no instance of this image"));
         }
         return external(registries.external(orgId, host));
+    }
+
+    private static Stream<WorkloadSpec.Image> imagesIn(WorkloadSpec workload, String repository) {
+        return Stream.concat(
+                        Stream.of(workload.image()),
+                        Stream.ofNullable(GuestSetup.of(workload).iso()))
+                .filter(image -> image.repository().equals(repository));
     }
 
     private static RegistryHost host(RegistryCredentialsRequest request) {

@@ -1,6 +1,7 @@
 package dev.vt.control.compute.exec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.control.apps.env.Protection;
 import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
@@ -65,6 +66,9 @@ final class ExecHandlers {
     /** The body of a request to download a snapshot. */
     record Download(@Nullable String reason) {}
 
+    /** The body of a request for a VM's graphical console. */
+    record Display(@Nullable String reason, @Nullable Integer maxDurationS) {}
+
     /** The body of a resume request, which has no fields. */
     record Resume() {}
 
@@ -84,6 +88,7 @@ final class ExecHandlers {
     private static final String DOWNLOAD = "/v1/orgs/{org_id}/snapshots/{snapshot_id}/download";
     private static final String INSTANCE = "/v1/orgs/{org_id}/instances/{instance_id}/exec";
     private static final String VM = "/v1/vms/{vm_id}/console";
+    private static final String DISPLAY = "/v1/vms/{vm_id}/display";
     private static final String SESSIONS = "/v1/orgs/{org_id}/exec-sessions";
     private static final String SESSION = SESSIONS + "/{exec_id}";
     private static final int MAX_COMMAND_BYTES = 8 * 1024;
@@ -151,6 +156,8 @@ final class ExecHandlers {
                         .auditedAs("snapshot.download"),
                 Endpoint.post("vms.console", VM, Access.operator(ExecPermissions.VM_SCOPE), this::console)
                         .auditedAs("exec.grant"),
+                Endpoint.post("vms.display", DISPLAY, Access.operator(ExecPermissions.VM_SCOPE), this::display)
+                        .auditedAs("exec.grant"),
                 Endpoint.post("exec_sessions.resume", SESSION + "/resume", exec, this::resume)
                         .auditedAs("exec.resume"),
                 Endpoint.list("exec_sessions.list", SESSIONS, read, Set.of("env_id", "status"), this::list),
@@ -169,7 +176,34 @@ final class ExecHandlers {
 
     /** Grants an operator a session in a standalone VM. */
     private Reply console(Call call) {
-        Grant body = call.body(Grant.class);
+        return inVm(call, call.body(Grant.class));
+    }
+
+    /** Grants an operator a session that carries the VNC protocol of a VM's display. */
+    private Reply display(Call call) {
+        Display body = call.body(Display.class);
+        if (!vms.apply(call.pathParameter("vm_id"))
+                .orElseThrow(Refusals::notFound)
+                .hasDisplay()) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.NOT_SUPPORTED, "only a VM that boots by firmware has a graphical console")
+                            .withHint("vt vms console " + call.pathParameter("vm_id")));
+        }
+        return inVm(
+                call,
+                new Grant(
+                        GuestSetup.DISPLAY_COMMAND,
+                        false,
+                        null,
+                        null,
+                        true,
+                        null,
+                        body.reason(),
+                        body.maxDurationS(),
+                        0));
+    }
+
+    private Reply inVm(Call call, Grant body) {
         check(body);
         if (orElse(body.resumeGraceS(), 0) > 0) {
             throw new ProblemException(

@@ -9,4 +9,9 @@ import dev.vt.eventlog.Owner;
  * @param isRunning whether its guest accepts commands, or the snapshot is complete
  * @param status its status, for error messages
  */
-public record ExecTarget(String id, Owner owner, String nodeId, boolean isRunning, String status) {}
+public record ExecTarget(String id, Owner owner, String nodeId, boolean isRunning, String status, boolean hasDisplay) {
+    /** Creates a target without a display. */
+    public ExecTarget(String id, Owner owner, String nodeId, boolean isRunning, String status) {
+        this(id, owner, nodeId, isRunning, status, false);
+    }
+}

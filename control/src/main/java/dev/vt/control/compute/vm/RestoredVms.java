@@ -1,5 +1,6 @@
 package dev.vt.control.compute.vm;
 
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.NodeHoldings.HeldVm;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.WorkloadSpec;
@@ -10,6 +11,7 @@ import dev.vt.control.compute.vm.state.VmDecider;
 import dev.vt.control.compute.vm.state.VmDefinition;
 import dev.vt.control.compute.vm.state.VmDesired;
 import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmGuest;
 import dev.vt.control.compute.vm.state.VmImage;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmOperation;
@@ -122,7 +124,24 @@ public final class RestoredVms {
         if (Objects.requireNonNull(spec.boot()).nested()) {
             draft.append(Vm.encode(id, new VmEvent.NestedSet(true)));
         }
+        GuestSetup setup = GuestSetup.of(spec);
+        if (!setup.equals(GuestSetup.NONE)) {
+            draft.append(Vm.encode(id, new VmEvent.GuestSet(guest(setup))));
+        }
         settle(draft, id, claimPlace(draft, id, nodeId, held.planned()), null, held);
+    }
+
+    /** The user data was lost with the end of the log. Its revision is retained, so that cloud-init does not run again. */
+    private static VmGuest guest(GuestSetup setup) {
+        WorkloadSpec.Image iso = setup.iso();
+        return new VmGuest(
+                new VmGuest.UserData(null, 0, setup.userDataRevision()),
+                iso == null
+                        ? null
+                        : new VmGuest.Iso(
+                                Objects.requireNonNullElse(iso.ref(), iso.repository()),
+                                Objects.requireNonNullElse(iso.indexDigest(), iso.digest()),
+                                iso.digest()));
     }
 
     private static VmDefinition definition(String name, WorkloadSpec spec) {

@@ -1,6 +1,7 @@
 package dev.vt.control.compute.vm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.compute.vm.state.BackupSchedule;
 import dev.vt.control.compute.vm.state.VmCommand;
@@ -8,6 +9,7 @@ import dev.vt.control.compute.vm.state.VmDecider;
 import dev.vt.control.compute.vm.state.VmDefinition;
 import dev.vt.control.compute.vm.state.VmDesired;
 import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmGuest;
 import dev.vt.control.compute.vm.state.VmImage;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmOperation;
@@ -30,11 +32,11 @@ import dev.vt.scheduler.view.Resources;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,7 @@ public record Vm(
         @Nullable Fencing haFencing,
         @Nullable BackupSchedule backupSchedule,
         boolean nested,
+        VmGuest guest,
         @Nullable RestoredFrom restoredFrom) {
     /** The backup of a VM's latest restore. */
     public record RestoredFrom(String backupId, Instant dataTime, Instant restoredAt) {}
@@ -118,6 +121,7 @@ public record Vm(
                 row.getString("ha_fencing") == null ? null : JsonColumns.constant(row, "ha_fencing", Fencing.class),
                 JsonColumns.readNullable(row, "backup_schedule", BackupSchedule.class),
                 row.getBoolean("nested"),
+                JsonColumns.read(row, "guest", VmGuest.class),
                 JsonColumns.readNullable(row, "restored_from", RestoredFrom.class));
     }
 
@@ -157,10 +161,14 @@ public record Vm(
 
     /** Returns the driver capabilities that it requires. */
     public List<String> capabilities() {
-        return Stream.concat(
-                        definition.image().capabilities().stream(),
-                        nested ? Stream.of(WorkloadSpec.Boot.NESTED_CAPABILITY) : Stream.empty())
-                .toList();
+        List<String> required = new ArrayList<>(definition.image().capabilities());
+        if (nested) {
+            required.add(WorkloadSpec.Boot.NESTED_CAPABILITY);
+        }
+        if (!guest.equals(VmGuest.NONE)) {
+            required.add(GuestSetup.CAPABILITY);
+        }
+        return required.stream().distinct().toList();
     }
 
     public AggregateKey key() {

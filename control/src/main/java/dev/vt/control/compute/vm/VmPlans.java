@@ -2,12 +2,14 @@ package dev.vt.control.compute.vm;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.DataDisk;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.VmBackupJob;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.compute.vm.state.VmAbsence;
 import dev.vt.control.compute.vm.state.VmDecider;
 import dev.vt.control.compute.vm.state.VmDefinition;
+import dev.vt.control.compute.vm.state.VmGuest;
 import dev.vt.control.compute.vm.state.VmImage;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmOperation;
@@ -249,7 +251,18 @@ public final class VmPlans {
                         "snapshot",
                         definition.image().firmware(),
                         definition.image().sshKeys(),
-                        vm.nested()));
+                        vm.nested(),
+                        guest(vm.guest(), arch)));
+    }
+
+    private static @Nullable GuestSetup guest(VmGuest guest, String arch) {
+        VmGuest.Iso iso = guest.iso();
+        return guest.equals(VmGuest.NONE)
+                ? null
+                : new GuestSetup(
+                        guest.userData().id(),
+                        guest.userData().revision(),
+                        iso == null ? null : image(iso.image(), arch));
     }
 
     private static WorkloadSpec.Image image(VmImage image, String arch) {

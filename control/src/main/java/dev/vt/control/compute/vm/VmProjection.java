@@ -3,6 +3,7 @@ package dev.vt.control.compute.vm;
 import dev.vt.control.compute.vm.state.VmDecider;
 import dev.vt.control.compute.vm.state.VmDefinition;
 import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmGuest;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmPlacementSettings;
 import dev.vt.control.compute.vm.state.VmState;
@@ -57,6 +58,7 @@ public final class VmProjection implements Projection {
                     "backup_schedule text COLLATE \"C\"",
                     "ha_fencing text COLLATE \"C\"",
                     "nested boolean NOT NULL",
+                    "guest text COLLATE \"C\" NOT NULL",
                     "restored_from text COLLATE \"C\"",
                     "operation text COLLATE \"C\"")
             .indexedBy("name")
@@ -70,7 +72,7 @@ public final class VmProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 6;
+        return 7;
     }
 
     @Override
@@ -98,6 +100,7 @@ public final class VmProjection implements Projection {
             row.put("placement", JsonColumns.text(VmPlacementSettings.NONE));
             row.put("disk_made", false);
             row.put("nested", false);
+            row.put("guest", JsonColumns.text(VmGuest.NONE));
             row.put("generation", event.aggregateSeq());
             VMS.insert(tx, event, row);
             return;
@@ -138,6 +141,10 @@ public final class VmProjection implements Projection {
             case VmEvent.HaSet(Fencing fencing) -> row.put("ha_fencing", fencing == null ? null : fencing.word());
             case VmEvent.NestedSet(boolean enabled) -> {
                 row.put("nested", enabled);
+                row.put("generation", event.aggregateSeq());
+            }
+            case VmEvent.GuestSet(VmGuest guest) -> {
+                row.put("guest", JsonColumns.text(guest));
                 row.put("generation", event.aggregateSeq());
             }
             case VmEvent.Restored restored -> {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.vt.control.compute.vm.state.VmDefinition;
 import dev.vt.control.compute.vm.state.VmDesired;
+import dev.vt.control.compute.vm.state.VmGuest;
 import dev.vt.control.compute.vm.state.VmImage;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmOperation;
@@ -33,6 +34,9 @@ public record VmResponse(
         @JsonInclude(ALWAYS) @Nullable String requestedNodeId,
         @JsonInclude(ALWAYS) @Nullable String preemptedBy,
         boolean nestedVirtualization,
+        @JsonInclude(ALWAYS) @Nullable UserData userData,
+        @JsonInclude(ALWAYS) @Nullable Iso iso,
+        @JsonInclude(ALWAYS) GuestAgents.@Nullable State guestAgent,
         VmDesired desiredState,
         String status,
         @JsonInclude(ALWAYS) @Nullable String reasonCode,
@@ -78,6 +82,19 @@ public record VmResponse(
 
     record Operation(String id, VmOperation.Kind kind) {}
 
+    /** The content is never returned. */
+    record UserData(int sizeBytes, int revision) {
+        static @Nullable UserData of(VmGuest.UserData stored) {
+            return stored.id() == null ? null : new UserData(stored.sizeBytes(), stored.revision());
+        }
+    }
+
+    record Iso(String ref, String digest) {
+        static @Nullable Iso of(VmGuest.@Nullable Iso iso) {
+            return iso == null ? null : new Iso(iso.ref(), iso.digest());
+        }
+    }
+
     /** A template in the API. */
     public record Template(
             @JsonUnwrapped AggregateRow row,
@@ -98,7 +115,12 @@ public record VmResponse(
         }
     }
 
-    static VmResponse of(Vm vm, VmViews.KnownStatus known, VmHaStatus ha, VmProtection backup) {
+    static VmResponse of(
+            Vm vm,
+            VmViews.KnownStatus known,
+            VmHaStatus ha,
+            VmProtection backup,
+            GuestAgents.@Nullable State guestAgent) {
         VmPlacementSettings placement = vm.placement();
         VmLocation place = vm.place();
         VmOperation operation = vm.operation();
@@ -110,6 +132,9 @@ public record VmResponse(
                 placement.nodeId(),
                 placement.preemptedBy(),
                 vm.nested(),
+                UserData.of(vm.guest().userData()),
+                Iso.of(vm.guest().iso()),
+                guestAgent,
                 vm.desired(),
                 known.status(),
                 known.reasonCode(),

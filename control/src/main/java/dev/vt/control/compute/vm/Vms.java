@@ -5,12 +5,15 @@ import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.compute.vm.state.BackupSchedule;
 import dev.vt.control.compute.vm.state.RestorePoint;
 import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmGuest;
 import dev.vt.control.compute.vm.state.VmImage;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.compute.vmdisk.Disks;
+import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ErrorCode;
@@ -41,6 +44,7 @@ public final class Vms {
     private final VmBackupLookup backups;
     private final VmHaLookup ha;
     private final BooleanSupplier hasBackupStore;
+    private final GuestAgents agents;
     private final Clock clock;
 
     public Vms(
@@ -49,7 +53,9 @@ public final class Vms {
             VmBackupLookup backups,
             VmHaLookup ha,
             BooleanSupplier hasBackupStore,
+            Heartbeats heartbeats,
             Clock clock) {
+        this.agents = new GuestAgents(heartbeats);
         this.backups = backups;
         this.ha = ha;
         this.hasBackupStore = hasBackupStore;
@@ -90,7 +96,9 @@ public final class Vms {
     }
 
     public ObjectNode show(Handle handle, VmViews views, Vm vm) {
-        return RecordJson.write(VmResponse.of(vm, views.status(vm), views.ha(vm), protection(handle, vm)));
+        VmViews.KnownStatus status = views.status(vm);
+        return RecordJson.write(
+                VmResponse.of(vm, status, views.ha(vm), protection(handle, vm), agents.state(vm, status)));
     }
 
     /** Returns the problems of VMs that {@code vt cluster status} shows. */
@@ -162,11 +170,23 @@ public final class Vms {
                 .list();
     }
 
-    /** Returns the images of the existing VMs and templates, and of the deleted VMs with these ids. */
+    /** Returns the images and ISOs of the existing VMs and templates, and the images of the deleted VMs with these ids. */
     public static List<VmImage> images(Handle handle, Set<String> deletedIds) {
-        return handle.createQuery("SELECT DISTINCT image FROM vms WHERE deleted_at IS NULL OR id = ANY(:ids)")
+        List<VmImage> images = handle.createQuery(
+                        "SELECT DISTINCT image FROM vms WHERE deleted_at IS NULL OR id = ANY(:ids)")
                 .bindArray("ids", String.class, deletedIds)
                 .map((row, context) -> RecordJson.read(Json.parse(row.getString("image")), VmImage.class))
+                .list();
+        Stream<VmImage> isos = guests(handle).stream()
+                .flatMap(guest -> Stream.ofNullable(guest.iso()))
+                .map(VmGuest.Iso::image);
+        return Stream.concat(images.stream(), isos).toList();
+    }
+
+    /** Returns the distinct guest settings of the existing VMs and templates. */
+    public static List<VmGuest> guests(Handle handle) {
+        return handle.createQuery("SELECT DISTINCT guest FROM vms WHERE deleted_at IS NULL")
+                .map((row, context) -> JsonColumns.read(row, "guest", VmGuest.class))
                 .list();
     }
 

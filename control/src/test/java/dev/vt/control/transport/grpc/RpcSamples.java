@@ -17,6 +17,7 @@ import dev.vt.api.cluster.v1.DeleteVmSnapshotRequest;
 import dev.vt.api.cluster.v1.DemoteServerRequest;
 import dev.vt.api.cluster.v1.DiffConfigRequest;
 import dev.vt.api.cluster.v1.DisableNodeRequest;
+import dev.vt.api.cluster.v1.DisplayVmRequest;
 import dev.vt.api.cluster.v1.DrainNodeRequest;
 import dev.vt.api.cluster.v1.ExportAuditRequest;
 import dev.vt.api.cluster.v1.FenceNodeRequest;
@@ -365,6 +366,7 @@ final class RpcSamples {
                 ConsoleVmRequest.newBuilder().setVmId(vm).addCommand("uptime"),
                 "POST " + path + "/console",
                 "{\"command\":[\"uptime\"]}");
+        add("VmService/Display", DisplayVmRequest.newBuilder().setVmId(vm), "POST " + path + "/display", "{}");
         add(
                 "VmService/Stop",
                 StopVmRequest.newBuilder().setVmId(vm).setGraceSeconds(5),

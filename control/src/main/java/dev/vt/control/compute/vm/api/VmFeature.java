@@ -7,6 +7,9 @@ import dev.vt.control.compute.vm.VmOperationProjection;
 import dev.vt.control.compute.vm.VmOperations;
 import dev.vt.control.compute.vm.VmProjection;
 import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vm.guest.GuestSettings;
+import dev.vt.control.compute.vm.guest.UserDataShredder;
+import dev.vt.control.compute.vm.guest.UserDataVault;
 import dev.vt.control.compute.vm.scheduling.VmCopies;
 import dev.vt.control.compute.vm.scheduling.VmMigrations;
 import dev.vt.control.compute.vm.scheduling.VmMoves;
@@ -20,6 +23,7 @@ import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.History;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SealedRecords;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.transport.machineapi.NodeLinks;
@@ -41,6 +45,8 @@ public final class VmFeature implements Feature {
     private final VmScheduler scheduler;
     private final VmOperationDeadlines deadlines;
     private final VmMigrations migrations;
+    private final UserDataVault userData;
+    private final UserDataShredder shredder;
     private final List<OverviewSource> overview;
 
     /** @param images resolves an image reference on behalf of an operator */
@@ -54,11 +60,15 @@ public final class VmFeature implements Feature {
             DiskSpace diskSpace,
             VmMoves moves,
             NodeLinks links,
+            UserDataVault userData,
             Function<String, ReleaseImage> images,
             Clock clock) {
         VmCopies copies = new VmCopies(placements, diskSpace);
         VmPlacementChanges placing = new VmPlacementChanges(state, placements);
-        this.handlers = new VmHandlers(mutations, state, vms, copies, placing, images);
+        this.handlers =
+                new VmHandlers(mutations, state, vms, copies, placing, new GuestSettings(userData, images), images);
+        this.userData = userData;
+        this.shredder = new UserDataShredder(state, system, userData);
         this.disks = new VmDiskHandlers(mutations, state, vms, operations, copies, moves, placing);
         this.templates = new TemplateHandlers(mutations, state, vms, operations, copies);
         this.migrations = new VmMigrations(operations, links);
@@ -106,6 +116,11 @@ public final class VmFeature implements Feature {
 
     @Override
     public List<Reconciler> reconcilers() {
-        return List.of(scheduler, deadlines, migrations);
+        return List.of(scheduler, deadlines, migrations, shredder);
+    }
+
+    @Override
+    public List<SealedRecords> sealedRecords() {
+        return List.of(userData.sealedRecords());
     }
 }

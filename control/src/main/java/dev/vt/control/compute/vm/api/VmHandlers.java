@@ -7,12 +7,14 @@ import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.VmChanges;
 import dev.vt.control.compute.vm.VmViews;
 import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vm.guest.GuestSettings;
 import dev.vt.control.compute.vm.scheduling.VmCopies;
 import dev.vt.control.compute.vm.scheduling.VmPlacementChanges;
 import dev.vt.control.compute.vm.state.BackupSchedule;
 import dev.vt.control.compute.vm.state.VmCommand;
 import dev.vt.control.compute.vm.state.VmDefinition;
 import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmGuest;
 import dev.vt.control.compute.vm.state.VmImage;
 import dev.vt.control.compute.vm.state.VmOperation;
 import dev.vt.control.compute.vm.state.VmPlacementSettings;
@@ -59,7 +61,7 @@ final class VmHandlers {
     /**
      * The body of a create request.
      *
-     * @param image required unless a template is given
+     * @param image required unless a template or an ISO is given; with only an ISO, the disk starts empty
      * @param firmware the firmware that boots the disk in the image
      * @param sshKeys the SSH public keys that the guest system authorizes
      * @param start whether to start the VM after creating it
@@ -69,6 +71,8 @@ final class VmHandlers {
             @Nullable String image,
             @Nullable String firmware,
             @Nullable List<String> sshKeys,
+            @Nullable String userData,
+            @Nullable String iso,
             @Nullable String templateId,
             @Nullable List<String> command,
             @Nullable String driver,
@@ -81,11 +85,18 @@ final class VmHandlers {
             @JsonProperty("protected") @Nullable Boolean isProtected,
             @Nullable BackupScheduleRequest backup,
             @Nullable HaRequest ha,
-            @Nullable Boolean start) {}
+            @Nullable Boolean start) {
+        @Override
+        public String toString() {
+            return "Body[redacted]";
+        }
+    }
 
     /** The body of an update, as a JSON Merge Patch: null removes a label. */
     record Update(
             @Nullable String name,
+            @Nullable String userData,
+            @Nullable String iso,
             @Nullable String policy,
             @Nullable Boolean preemptible,
             @Nullable Boolean nestedVirtualization,
@@ -94,7 +105,12 @@ final class VmHandlers {
             @Nullable Map<String, @Nullable String> labels,
             @Nullable BackupScheduleRequest backup,
             @Nullable HaRequest ha,
-            @JsonProperty("protected") @Nullable Boolean isProtected) {}
+            @JsonProperty("protected") @Nullable Boolean isProtected) {
+        @Override
+        public String toString() {
+            return "Update[redacted]";
+        }
+    }
 
     record Stop(@Nullable Integer graceSeconds) {}
 
@@ -112,6 +128,7 @@ final class VmHandlers {
     private final VmChanges changes;
     private final VmCopies copies;
     private final VmPlacementChanges placing;
+    private final GuestSettings guests;
     private final Function<String, ReleaseImage> images;
 
     /** @param images resolves an image reference on behalf of an operator */
@@ -121,6 +138,7 @@ final class VmHandlers {
             Vms vms,
             VmCopies copies,
             VmPlacementChanges placing,
+            GuestSettings guests,
             Function<String, ReleaseImage> images) {
         this.mutations = mutations;
         this.state = state;
@@ -128,6 +146,7 @@ final class VmHandlers {
         this.changes = new VmChanges(mutations, vms, false);
         this.copies = copies;
         this.placing = placing;
+        this.guests = guests;
         this.images = images;
     }
 
@@ -182,16 +201,19 @@ final class VmHandlers {
                 body.resources() == null ? DEFAULT : body.resources().or(DEFAULT);
         Map<String, String> labels = Objects.requireNonNullElse(body.labels(), Map.of());
         List<String> command = Objects.requireNonNullElse(body.command(), List.of());
+        boolean blank =
+                body.image() == null && body.iso() != null && !body.iso().isEmpty();
+        String firmware = blank && body.firmware() == null ? "bios" : body.firmware();
         Checks checks = new Checks()
                 .name("/name", body.name())
-                .required("/image", body.image())
+                .required("/image", blank ? body.iso() : body.image())
                 .text("/image", body.image(), 512);
         check(checks, resources, command, labels);
         if (body.driver() != null) {
             checks.oneOf("/driver", body.driver(), DRIVERS);
         }
-        if (body.firmware() != null) {
-            checks.oneOf("/firmware", body.firmware(), VmImage.FIRMWARE)
+        if (firmware != null) {
+            checks.oneOf("/firmware", firmware, VmImage.FIRMWARE)
                     .that(
                             command.isEmpty(),
                             "/command",
@@ -199,19 +221,18 @@ final class VmHandlers {
                     .that(!"firecracker".equals(body.driver()), "/driver", "must support firmware boot: use qemu");
         }
         List<String> sshKeys = Objects.requireNonNullElse(body.sshKeys(), List.of());
-        checkKeys(checks, sshKeys, body.firmware());
+        checkKeys(checks, sshKeys, firmware);
         checks.done();
         if (!vms.supported()) {
             throw new ProblemException(Vms.unsupported());
         }
-        String reference = Objects.requireNonNull(body.image());
-        ReleaseImage image = images.apply(reference);
+        GuestSettings.Wanted guest = guests.read(call, body.userData(), body.iso());
         VmDefinition definition = new VmDefinition(
                 Objects.requireNonNull(body.name()),
-                new VmImage(reference, image.digest(), image.platforms(), body.firmware(), sshKeys),
+                image(body.image(), firmware, sshKeys),
                 command,
                 // qemu is the only real driver that supports firmware boot.
-                body.driver() == null && body.firmware() != null ? "qemu" : body.driver(),
+                body.driver() == null && firmware != null ? "qemu" : body.driver(),
                 resources,
                 labels,
                 Boolean.TRUE.equals(body.isProtected()),
@@ -225,6 +246,7 @@ final class VmHandlers {
                     VmState created = Vm.decide(draft, id, new VmState.Absent(), new VmCommand.Create(definition));
                     placing.set(draft, id, VmPlacementSettings.NONE, placement(body));
                     NestedVirtualization.setOnNew(draft, id, definition.driver(), body.nestedVirtualization());
+                    guests.setOnNew(draft, id, definition, VmGuest.NONE, guest);
                     if (Boolean.TRUE.equals(body.start())) {
                         Vm.decide(draft, id, created, new VmCommand.Start());
                         draft.waitFor("vm", id);
@@ -237,6 +259,15 @@ final class VmHandlers {
                 changes::read);
     }
 
+    /** @param reference null for an empty disk */
+    private VmImage image(@Nullable String reference, @Nullable String firmware, List<String> sshKeys) {
+        if (reference == null) {
+            return VmImage.blank(Objects.requireNonNull(firmware), sshKeys);
+        }
+        ReleaseImage image = images.apply(reference);
+        return new VmImage(reference, image.digest(), image.platforms(), firmware, sshKeys);
+    }
+
     /** Creates a VM from a template's disk. Settings in the request override the template's. */
     private Reply createFromTemplate(Call call, Body body, String templateId) {
         Checks given = new Checks().name("/name", body.name());
@@ -247,6 +278,7 @@ final class VmHandlers {
                     "cannot be combined with image, firmware or driver, which the template sets");
         }
         given.done();
+        GuestSettings.Wanted guest = guests.read(call, body.userData(), body.iso());
         boolean start = Boolean.TRUE.equals(body.start());
         return mutations.run(
                 call,
@@ -268,6 +300,7 @@ final class VmHandlers {
                     protect(draft, id, null, body.backup(), body.ha());
                     placing.setOnCopy(draft, id, definition, template, placement(body), start);
                     NestedVirtualization.setOnNew(draft, id, template.requiredDriver(), body.nestedVirtualization());
+                    guests.setOnNew(draft, id, definition, template.guest().inherited(), guest);
                     draft.change(Change.create("vm", id, definition.name()));
                     Audit.allowed(draft, call, "vms.create", id);
                 },
@@ -354,11 +387,13 @@ final class VmHandlers {
 
     private Reply update(Call call) {
         Update body = call.body(Update.class);
+        GuestSettings.Wanted guest = guests.read(call, body.userData(), body.iso());
         return changes.update(
                 call, body.name(), vm -> new VmCommand.Update(wanted(vm.definition(), body)), (draft, vm) -> {
                     boolean placed = place(draft, call, vm, body);
                     boolean nested = NestedVirtualization.change(draft, vm, body.nestedVirtualization());
-                    return protect(draft, vm.id(), vm, body.backup(), body.ha()) || placed || nested;
+                    boolean guestChanged = guests.change(draft, vm, guest);
+                    return protect(draft, vm.id(), vm, body.backup(), body.ha()) || placed || nested || guestChanged;
                 });
     }
 

@@ -5,6 +5,8 @@ import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.VmChanges;
 import dev.vt.control.compute.vm.state.VmCommand;
 import dev.vt.control.compute.vm.state.VmDefinition;
+import dev.vt.control.compute.vm.state.VmEvent;
+import dev.vt.control.compute.vm.state.VmGuest;
 import dev.vt.control.compute.vm.state.VmLocation;
 import dev.vt.control.compute.vm.state.VmOperation;
 import dev.vt.control.compute.vm.state.VmState;
@@ -57,6 +59,10 @@ public final class VmCopies {
         VmChanges.claimName(draft, id, definition.name(), definition.isTemplate());
         VmState blank = Vm.decide(draft, id, new VmState.Absent(), new VmCommand.Create(definition));
         Vm.decide(draft, id, blank, new VmCommand.Copy(place, operation, start));
+        VmGuest guest = source.guest().inherited();
+        if (!guest.equals(VmGuest.NONE)) {
+            draft.append(Vm.encode(id, new VmEvent.GuestSet(guest)));
+        }
     }
 
     /** Places the disk on the given node, or throws if it does not fit. */

@@ -125,14 +125,18 @@ public final class VmDecider {
     }
 
     static Decision<VmEvent> busy(VmOperation operation) {
-        return Decision.refuse(Problem.of(
+        return Decision.refuse(busyProblem(operation));
+    }
+
+    public static Problem busyProblem(VmOperation operation) {
+        return Problem.of(
                         ErrorCode.VM_BUSY,
                         "the VM is busy with " + operation.id() + " ("
                                 + operation.kind().word() + ")")
                 .withHint("wait for it: vt wait operation " + operation.id()
                         + ", or cancel it: vt vms operations cancel " + operation.id())
                 .withDetails(Map.of(
-                        "operation_id", operation.id(), "kind", operation.kind().word())));
+                        "operation_id", operation.id(), "kind", operation.kind().word()));
     }
 
     private static Decision<VmEvent> decideWhenIdle(Live live, VmCommand command) {
@@ -405,6 +409,7 @@ public final class VmDecider {
             case VmEvent.BackupScheduleSet set -> live;
             case VmEvent.HaSet set -> live;
             case VmEvent.NestedSet set -> live;
+            case VmEvent.GuestSet set -> live;
             case VmEvent.DesiredStateSet(VmDesired desired, Integer grace) ->
                 live.want(desired, grace == null ? STOP_GRACE_SECONDS : grace, next(live.status(), desired));
             case VmEvent.Placed(VmLocation place, int runEpoch, String reason, String left) ->

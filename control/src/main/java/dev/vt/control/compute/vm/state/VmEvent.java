@@ -32,6 +32,7 @@ public sealed interface VmEvent {
     String DISK_FREED = "vm.disk_freed";
     String SNAPSHOT_DELETED = "vm.snapshot_deleted";
     String RESTORED = "vm.restored";
+    String GUEST_SET = "vm.guest_set";
 
     /** The schemas of this event and the next are hand-written, because {@link Resources} cannot carry their constraints. */
     @EventType(value = "vm.created", handWrittenSchema = true)
@@ -189,6 +190,10 @@ public sealed interface VmEvent {
     /** Nested virtualization was turned on or off, from the VM's next start. */
     @EventType("vm.nested_virtualization_set")
     record NestedSet(boolean enabled) implements VmEvent {}
+
+    /** Replaces the user data and the ISO. It holds only the id of the user data. */
+    @EventType(GUEST_SET)
+    record GuestSet(@JsonUnwrapped VmGuest guest) implements VmEvent {}
 
     @EventType(SNAPSHOT_DELETED)
     record SnapshotDeleted(

@@ -3,6 +3,7 @@ package dev.vt.control.compute.vm.state;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.vt.api.node.GuestSetup;
 import dev.vt.control.apps.release.ReleaseImage.PlatformDigest;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import java.util.List;
@@ -28,6 +29,10 @@ public record VmImage(
     public static final Set<String> FIRMWARE = Set.of("bios", "uefi");
 
     public static final int MAX_KEYS = 32;
+
+    /** The only architecture that boots by firmware. */
+    public static final String FIRMWARE_ARCH = "amd64";
+
     /** One public key in OpenSSH format: type, key and optional comment. */
     private static final Pattern SSH_KEY =
             Pattern.compile("[a-z][a-z0-9@.-]{0,63} [A-Za-z0-9+/]{16,3000}=*( \\P{Cntrl}{0,256})?");
@@ -37,13 +42,21 @@ public record VmImage(
                 && keys.stream().allMatch(key -> SSH_KEY.matcher(key).matches());
     }
 
+    /** Returns the image of a VM whose disk starts empty. Like the empty base image of a Dockerfile, it is named scratch. */
+    public static VmImage blank(String firmware, List<String> sshKeys) {
+        return new VmImage("scratch", "", List.of(new PlatformDigest("linux", FIRMWARE_ARCH, "")), firmware, sshKeys);
+    }
+
     public VmImage withSshKeys(List<String> keys) {
         return new VmImage(ref, digest, platforms, firmware, keys);
     }
 
     /** Returns the driver capabilities that the image requires. */
     public List<String> capabilities() {
-        return firmware == null ? List.of() : List.of("firmware_boot");
+        if (firmware == null) {
+            return List.of();
+        }
+        return digest.isEmpty() ? List.of("firmware_boot", GuestSetup.CAPABILITY) : List.of("firmware_boot");
     }
 
     public VmImage {

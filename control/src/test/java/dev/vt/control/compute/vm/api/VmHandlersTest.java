@@ -101,7 +101,8 @@ class VmHandlersTest {
         assertThat(vm(made.id()).path("image").path("firmware").asText()).isEqualTo("uefi");
         awaitStatus(made.id(), "running");
         assertThat(Objects.requireNonNull(planned(made.id()).spec()).boot())
-                .isEqualTo(new WorkloadSpec.Boot("sim", null, "snapshot", "uefi", List.of(VmSamples.SSH_KEY), false));
+                .isEqualTo(new WorkloadSpec.Boot(
+                        "sim", null, "snapshot", "uefi", List.of(VmSamples.SSH_KEY), false, null));
     }
 
     @Test

@@ -50,6 +50,12 @@ class VmEventCodecTest {
         check(new VmEvent.Placed(VmSamples.PLACE, 3, "migrate", "node_2"), "migrate");
         check(new VmEvent.DiskFreed("node_2"), "");
         check(new VmEvent.NestedSet(true), "");
+        check(
+                new VmEvent.GuestSet(new VmGuest(
+                        new VmGuest.UserData("udata_1", 42, 2),
+                        new VmGuest.Iso("registry.test/iso:1", "sha256:aa", "sha256:bb"))),
+                "");
+        check(new VmEvent.GuestSet(VmGuest.NONE), "none");
     }
 
     @Test
