@@ -48,4 +48,19 @@ class WaitTest {
                     .contains("after_event_id=48213");
         }
     }
+
+    @Test
+    void aTokenThatCannotReadEventsWaitsByPolling() throws IOException {
+        try (StubApi api = new StubApi()) {
+            String env = "GET " + ORG + "/envs/" + Fixtures.ENV;
+            api.on(STREAM, 403, Fixtures.problem(403, "insufficient_scope", "the token is bound to an app", ""))
+                    .on(env + "/instances", page())
+                    .on(env + "/processes", page(Fixtures.process(2, 0, 0, "")))
+                    .then(env + "/processes", 200, page(Fixtures.process(2, 1, 0, "")))
+                    .then(env + "/processes", 200, page(Fixtures.process(2, 2, 0, "")));
+            Invocation done = Invocation.run(api.url(), home, "", List.of("wait", "env", "prod"));
+            assertThat(done.exit()).as(done.err()).isZero();
+            assertThat(api.calls()).filteredOn(call -> call.startsWith(STREAM)).hasSize(1);
+        }
+    }
 }

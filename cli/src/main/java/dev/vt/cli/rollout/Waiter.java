@@ -49,7 +49,7 @@ public final class Waiter {
     private final Watched watched;
     private final Progress progress;
     private final Instant deadline;
-    private final boolean hasEvents;
+    private boolean hasEvents;
     private long cursor;
     private long seen;
     private List<String> reasons = List.of();
@@ -148,7 +148,10 @@ public final class Waiter {
         } catch (IOException lost) {
             // Pause and observe below; the next stream resumes from the cursor.
         } catch (CliException refused) {
-            if (!refused.error().retryable()) {
+            if (refused.error().code().equals("insufficient_scope")) {
+                // A token that is bound to an app, as in CI, can read the resource but not the org's events.
+                hasEvents = false;
+            } else if (!refused.error().retryable()) {
                 throw refused;
             }
         }
