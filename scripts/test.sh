@@ -150,6 +150,7 @@ stage_stock() {
 
 stage_routes() {
   need_packages routes
+  command -v npm >/dev/null || need_packages console
   build_all
   e2e/routes.sh
 }
