@@ -47,7 +47,9 @@ sealed interface PlanDecision {
             return new Refuse("plan_refused", "network: " + refusal.get());
         }
         Set<String> stops = stops(plan, running);
-        if (!plan.confirmMassStop() && stops.size() > 5 && stops.size() * 2 > running.size()) {
+        if (!plan.confirmMassStop()
+                && stops.size() > NodePlan.MAX_UNCONFIRMED_STOPS
+                && stops.size() * 2 > running.size()) {
             return new Refuse("plan_held_mass_stop", stops.size() + " of " + running.size() + " would stop");
         }
         return new Apply();

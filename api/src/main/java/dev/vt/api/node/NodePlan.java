@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param cursorEventId the last event that this snapshot reflects; a node ignores a plan at or below the one it applied
  * @param createdAt RFC 3339, UTC
  * @param instances an instance that is not listed is drained and stopped
- * @param confirmMassStop lets this plan stop more than five and more than half of the running instances
+ * @param confirmMassStop lets this plan stop more than {@link #MAX_UNCONFIRMED_STOPS} and more than half of the running
+ *     instances. Without it, the node takes such a plan for that of a server that has lost its state.
  * @param volumes the volumes whose home is this node; one that is not listed is left unchanged
  * @param jobs the jobs on these volumes
  * @param pools absent if it would be empty
@@ -55,6 +56,8 @@ public record NodePlan(
 
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         long sleepPoolBytes) {
+    public static final int MAX_UNCONFIRMED_STOPS = 5;
+
     /** A regular expression for kernel bundle names. A matching name is a single path component. */
     public static final String KERNEL_BUNDLE_NAME = "vtk-[A-Za-z0-9._+-]{1,96}";
 

@@ -133,9 +133,18 @@ public final class TestNode implements AutoCloseable {
     }
 
     private void obey(NodePlan newest) {
-        plan = newest;
         Map<String, NodePlan.DesiredState> wanted = new HashMap<>();
         newest.instances().forEach(instance -> wanted.put(instance.instanceId(), instance.desiredState()));
+        // Like an agent, refuse a mass stop that is not confirmed.
+        long stops = running().stream()
+                .filter(id -> wanted.get(id) != NodePlan.DesiredState.RUNNING)
+                .count();
+        if (!newest.confirmMassStop()
+                && stops > NodePlan.MAX_UNCONFIRMED_STOPS
+                && stops * 2 > running().size()) {
+            return;
+        }
+        plan = newest;
         newest.volumes().forEach(this::obey);
         newest.vms().forEach(this::obey);
         // Act once per desired state: a plan is also sent when other instances change, and must not undo what a test

@@ -300,6 +300,14 @@ final class NodeStreams implements NodeLinks {
         streams.values().forEach(stream -> stream.end(Status.UNAVAILABLE.withDescription("the server is stopping")));
     }
 
+    /** An instance that the log stops stays in the plan until it has stopped. One that is merely missing confirms nothing. */
+    private static boolean ordersMassStop(List<NodePlan.Assignment> instances) {
+        return instances.stream()
+                        .filter(instance -> instance.desiredState() != NodePlan.DesiredState.RUNNING)
+                        .count()
+                > NodePlan.MAX_UNCONFIRMED_STOPS;
+    }
+
     /** Builds the plans of one stream. Used only by its sender's thread. */
     private final class PlanSnapshots implements Supplier<Optional<ToNode>> {
         private final String nodeId;
@@ -354,7 +362,7 @@ final class NodeStreams implements NodeLinks {
                     cursor,
                     clock.instant().toString(),
                     now.instances(),
-                    false,
+                    ordersMassStop(now.instances()),
                     now.storage().volumes(),
                     now.storage().jobs(),
                     now.storage().pools().equals(PlannedPools.NONE)

@@ -110,6 +110,21 @@ class CoreLoopTest {
     }
 
     @Test
+    void scalingDownStopsAllInstancesOfANode() {
+        awaitDeployed(shop.deployed("one", manifest.replace("256Mi", "128Mi")));
+        for (int count : List.of(8, 0)) {
+            ObjectNode body = Json.object();
+            body.putArray("scales").addObject().put("process_type", "web").put("desired", count);
+            assertThat(shop.client().patch(shop.env() + "/scale", body).status())
+                    .isEqualTo(200);
+            await(
+                    count + " instances in the plan",
+                    () -> Objects.requireNonNull(node.plan()).instances().size() == count);
+        }
+        assertThat(Objects.requireNonNull(node.plan()).confirmMassStop()).isFalse();
+    }
+
+    @Test
     void anInstanceThatIsNotReadyAnyMoreLeavesTheTable() {
         TestStream<FromEdge, ToEdge> tables = edge.follow();
         awaitDeployed(shop.deployed("one", manifest));
