@@ -186,6 +186,13 @@ class DatabaseLifecycleTest {
 
         String broken = restore(main, Json.object().put("name", "broken").put("scrub_sql", "\\! true"), "failed");
         assertThat(get(broken).path("detail").asText()).contains("syntax error");
+        String quoting = restore(
+                main,
+                Json.object().put("name", "quoting").put("scrub_sql", "SELECT (note || '-private')::int FROM ledger"),
+                "failed");
+        assertThat(get(quoting).path("detail").asText())
+                .contains("SQLSTATE 22P02")
+                .doesNotContain("-private");
         assertThat(problems()).contains("database_failed");
         for (String outside : List.of("2001-01-01T00:00:00Z", "2999-01-01T00:00:00Z")) {
             TestReply refused = shop.client()

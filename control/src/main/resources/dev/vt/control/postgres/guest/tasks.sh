@@ -108,8 +108,18 @@ task_publish() {
   script=$(cat)
   start_staging
   # With -c and a statement in front, psql interprets no backslash command, and the script is one transaction.
-  as_owner -v VERBOSITY=terse -c "SELECT; $script" >/dev/null
+  output=$(as_owner -v VERBOSITY=verbose -c "SELECT; $script" 2>&1 >/dev/null) || fail_scrub "$(printf '%s\n' "$output" | head -n 1)"
   publish_staging
+}
+
+# Users who may not read the source see this error. The messages of the classes 23 (constraints) and 42 (syntax, names and
+# permissions) name only objects; those of the others can quote a value.
+fail_scrub() {
+  case $1 in
+    'ERROR:  '23???:* | 'ERROR:  '42???:*) fail "the scrub script failed: ${1#ERROR:  ?????: }" ;;
+    'ERROR:  '?????:*) fail "the scrub script failed with SQLSTATE $(echo "$1" | cut -c9-13); the message is withheld because it can quote data" ;;
+    *) fail "the scrub script lost its connection to PostgreSQL" ;;
+  esac
 }
 
 # Reads SQL for the superuser. It contains passwords, so no statement is logged.
