@@ -8,6 +8,7 @@ source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
+source e2e/lib/browser.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-auto}
 hosts_count=3
 nodes=(2)
@@ -19,7 +20,7 @@ nodes_begin autoscale
 export VT_ORG=dev VT_PROJECT=autoscale VT_APP=slow VT_ENV=prod
 image=$registry/dev/hello:1
 
-all_steps() { printf '%s\n' up deploy requests; }
+all_steps() { printf '%s\n' up deploy requests cpu console stop; }
 
 # request COUNT: sends requests in turn over one connection. Each takes 2 s, and prints the instance that served it.
 request() {
@@ -40,6 +41,8 @@ counts() {
 }
 served_by() { [ "$(sort -u "$work/served" | wc -l)" -ge "$1" ]; }
 ready_times() { operator instances list --json | jq -r '.items[] | select(.process_type == "web" and .status == "ready").actual.since'; }
+# runs PROCESS COUNT: whether the node runs that many instances of the process.
+runs() { [ "$(operator instances list --json | jq --arg name "$1" '[.items[] | select(.process_type == $name and .status == "ready")] | length')" = "$2" ]; }
 since() { echo "$(($(date -d "$2" +%s%3N) - $1)) ms"; }
 
 step_up() {
@@ -72,11 +75,35 @@ step_requests() {
   [[ $(counts web) =~ ^([2-9] )*10$ ]] || fail "the counts under a steady load were $(counts web)"
   rm "$work/peak"
   expect_within 120 prints ' 1$' counts web
+  expect_within 60 runs web 1
   rm "$work/base"
   wait "${pids[@]}"
   say "   $(wc -l <"$work/served") requests; counts: $(counts web)"
   counts web | sed 's/.*10 //' | tr ' ' '\n' | sort -nrc || fail "the count rose again"
   expect_equal "$(cat "$work/failures")" "" "the failed requests"
+}
+
+step_cpu() {
+  expect_equal "$(counts worker)" "" "the changes of an idle process"
+  expect_exit 0 operator exec --process worker --no-tty -- sh -c 'busybox timeout 25 sh -c "while :; do :; done"; true' </dev/null
+  expect_within 60 runs worker 2
+  expect_within 180 prints '^2 1$' counts worker
+  show 0 scale
+  expect_text "$work/out" '1 -> 2 .* CPU cores in use'
+}
+
+step_console() {
+  local link
+  [ -d "$home/browser" ] || trust_server_in_browser
+  link=$(operator dashboard --no-open 2>/dev/null)
+  VT_E2E_SIGN_IN=$link run_journey autoscaling.ts e2e/autoscale.sh
+}
+
+step_stop() {
+  show 0 scale web=0 worker=0 --wait --wait-timeout 2m
+  show 0 scale
+  expect_text "$work/out" 'web: paused'
+  show 0 cluster verify
 }
 
 run_steps autoscale "$@"

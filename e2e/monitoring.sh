@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Prometheus scrapes a server, a node and an edge with the shipped configuration and rules, and an OTLP receiver gets their metrics and the
 # trace of a deploy. Production mode, real VMs, and three hosts: the server, the node with the edge, and the monitoring.
-# Needs root and a built program (./dev build).
+# Mailpit receives vt's own alerts. Needs root, mailpit on the PATH and a built program (./dev build).
 # e2e/monitoring.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
@@ -25,7 +25,7 @@ config=$home/prometheus
 image=$registry/dev/hello:1
 received=$home/otlp.jsonl
 
-all_steps() { printf '%s\n' rules up app workloads scrape dashboards otlp alerts; }
+all_steps() { printf '%s\n' rules up app workloads scrape dashboards otlp alerts mail; }
 
 get() { on "$client_host" curl -sS --fail-with-body -g --max-time 60 "$@"; }
 query() { get 'http://[::1]:9090/api/v1/query' --data-urlencode "query=$1"; }
@@ -131,6 +131,29 @@ step_alerts() {
   start_server
   expect_within 300 holds 'absent(ALERTS{alertstate="firing"}) and on () count(up == 1) == 3'
   say "   all alerts have cleared"
+}
+
+mailbox() { get "http://[::1]:8025/api/v1/$1"; }
+# mails PATTERN: prints the ids of the messages whose subject matches, and fails if there are none.
+mails() { mailbox messages | jq -er --arg pattern "$1" '.messages[] | select(.Subject | test($pattern)) | .ID'; }
+
+step_mail() {
+  local opened='ERROR: .*node' resolved='RESOLVED: .*node' subject
+  on 3 mailpit --disable-version-check --smtp-disable-rdns --smtp '[fd99::3]:1025' --listen '[::1]:8025' --database "$home/mailpit.db" \
+    >"$home/mailpit.log" 2>&1 &
+  expect_within 30 mailbox messages
+  expect_exit 0 operator alerts channels create mail --cluster --type email --to ops@example.com --from vt@example.com \
+    --smtp-host fd99::3 --smtp-port 1025 --smtp-security none
+  expect_exit 0 operator alerts channels test mail --cluster
+  stop_role KILL agent-2
+  expect_within 180 mails "$opened"
+  start_agent 2
+  expect_within 240 mails "$resolved"
+  for subject in "$opened" "$resolved"; do
+    expect_equal "$(mails "$subject" | wc -l)" 1 "the number of messages with '$subject'"
+    mailbox "message/$(mails "$subject")" | jq -r '"\(.From.Address) to \(.To[].Address): \(.Subject)\n\(.Text)"' | tee "$work/mail" >&2
+    expect_text "$work/mail" '^vt@example.com to ops@example.com: '
+  done
 }
 
 run_steps monitoring "$@"

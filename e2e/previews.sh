@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Previews and CI sign-in in production mode: the server (host 1), a node with containers and an edge (4), the CI runner (5), and
-# DNS, Pebble and an OIDC issuer (6). The jobs run the commands of samples/ci/github.yml. Needs root, a mirror of Debian, micromamba and a built program.
+# Previews and CI sign-in in production mode: three servers (hosts 1-3), a node with containers and an edge (4), the CI runner (5), and
+# DNS, Pebble and an OIDC issuer (6). The jobs run the commands of samples/ci. Needs root, a mirror of Debian, micromamba and a built program.
 # e2e/previews.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
@@ -9,10 +9,11 @@ source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
 source e2e/lib/services.sh
+source e2e/lib/browser.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-previews}
 hosts_count=6
 hosts_ipv4=yes
-servers=(1)
+servers=(1 2 3)
 nodes=(4)
 edges=(4)
 client_host=5
@@ -29,7 +30,7 @@ commit=0123456789abcdef0123456789abcdef01234567
 token_url="http://[fd99::6]:8081/token?sha=$commit"
 pull_request='repository_id=42&event_name=pull_request'
 
-all_steps() { printf '%s\n' up database trust github refused; }
+all_steps() { printf '%s\n' up database trust github refused gitlab deploy console servers many forks nothing_left; }
 
 fetch() { on "$client_host" curl -fsS --max-time 60 --cacert "$home/services/pebble-root.pem" "$@"; }
 sql() { operator postgres connect "$1" -- -qAt -v ON_ERROR_STOP=1 -c "$2" </dev/null; }
@@ -38,6 +39,7 @@ app_path() { echo "$(org_path)/apps/$(jq -r .item.id "$home/app.json")"; }
 repository() { echo "dev/$(jq -r .item.id "$home/app.json")/vt.previews"; }
 # holds PATH CONDITION: tests a response of the API with jq.
 holds() { api "$1" | jq -e "$2" >/dev/null; }
+names() { api "$1" | jq -r '[.items[].name] | sort | join(" ")'; }
 preview() { api "$(app_path)/previews?name=$1" | jq -er ".items[0].$2"; }
 
 # workflow github|gitlab NAME: the commands of a step or a job.
@@ -48,8 +50,8 @@ workflow() {
 # job CODE CHECKOUT SCRIPT VARIABLE...: runs a script as a runner does, with no stored credential, and expects an exit code.
 job() {
   say "   \$ $3"
-  expect_exit "$1" on "$client_host" env -C "$home/$2" -u VT_ORG -u VT_PROJECT PATH="$PWD:$PATH" VT_SERVER="$api_urls" VT_CA_FILE="$home/ca.pem" \
-    XDG_CONFIG_HOME="$home/runner" XDG_DATA_HOME="$home/runner" XDG_STATE_HOME="$home/runner" \
+  expect_exit "$1" on "$client_host" env -C "$home/$2" -u VT_ORG -u VT_PROJECT PATH="$home/bin:$PWD:$PATH" VT_SERVER="$api_urls" VT_CA_FILE="$home/ca.pem" \
+    XDG_CONFIG_HOME="$home/runner" XDG_DATA_HOME="$home/runner" XDG_STATE_HOME="$home/runner" CONTAINERS_STORAGE_CONF="$home/storage.conf" \
     VT_CLIENT_ID="$(cat "$home/previews.id")" "${@:4}" bash -eo pipefail -c "$3"
   cat "$work/err" "$work/out" | tee "$work/all" | sed 's/^/     /' >&2
 }
@@ -86,8 +88,27 @@ step_up() {
   operator config set "backup.stores=[\"main=dir:$home/store\"]" edge.app_domain=$domain acme.directory=https://acme.example.test:14000/dir \
     {acme,ci}".trusted_ca=$(cat "$home/services/ca.pem")" "ci.issuers=[\"$issuer\"]" --yes >/dev/null
   show 0 certs wildcard manage --wait
-  mkdir "$home/shop"
+  write_checkouts
+}
+
+# shop uses a database. tiny is built from a Dockerfile.
+write_checkouts() {
+  mkdir "$home/shop" "$home/tiny" "$home/bin"
+  # Builds must use Buildah with its own storage, and not a daemon of this machine.
+  ln -s /bin/false "$home/bin/docker"
+  ln -s /bin/false "$home/bin/podman"
+  printf '[storage]\ndriver = "vfs"\ngraphroot = "%s"\nrunroot = "%s"\n' "$home/buildah" "$run/buildah" >"$home/storage.conf"
   printf '[image]\nref = "%s"\n' "$registry/dev/stock_web:1" | cat samples/stock/web/vt.toml - >"$home/shop/vt.toml"
+  cp /bin/busybox "$home/tiny"
+  echo tiny >"$home/tiny/index.html"
+  printf 'FROM scratch\nCOPY busybox index.html /www/\n' >"$home/tiny/Dockerfile"
+  cat >"$home/tiny/vt.toml" <<'TOML'
+schema_version = "v1"
+[processes.web]
+command = ["/www/busybox", "httpd", "-f", "-p", "8080", "-h", "/www"]
+resources = { memory = "64Mi", cpu = 0.05, disk = "1Gi" }
+ports = [{ internal = 8080 }]
+TOML
 }
 
 step_database() {
@@ -143,6 +164,9 @@ step_github() {
   expect_text "$work/page" '^x-robots-tag: noindex'
   expect_equal "$(sql "$(preview pr-1 database_id)" 'SELECT count(*), count(email) FROM visits')" '42|0' "the rows of the fork"
   expect_equal "$(sql main 'SELECT count(*), count(email) FROM visits')" '41|41' "the rows of the source"
+  github "$pull_request" 0 shop 'vt preview up pr-1 --sequence 6; vt preview list; vt preview describe pr-1'
+  expect_text "$work/all" 'already has the later run 7'
+  expect_within 20 prints "repository:42 run:7 commit:$commit" operator audit query --action auth.token --json
 }
 
 step_refused() {
@@ -172,6 +196,95 @@ step_refused() {
   expect_equal "$(xargs <"$work/allowed")" \
     'apps.get apps.list apps.plan_deletion orgs.get preview_policies.get previews.list previews.up projects.get projects.list' "the allowed operations"
   github "$pull_request" 0 shop "$(workflow github stop-preview)"
+}
+
+step_gitlab() {
+  local password url variables=(PREVIEW=mr-1 CI_PIPELINE_IID=1 "CI_COMMIT_SHA=$commit")
+  variables+=("VT_ID_TOKEN=$(id_token 'project_id=7&pipeline_source=merge_request_event&pipeline_id=1')")
+  password=$(operator preview enable --no-database --new-password --sleep-after 10s --json | jq -er .secret)
+  job 0 tiny "$(workflow gitlab preview)" "${variables[@]}"
+  url=$(sed 's/^PREVIEW_URL=//' "$home/tiny/preview.env")
+  expect_within 30 prints tiny fetch -u "any:$password" "$url"
+  expect_within 90 holds "$(org_path)/envs/$(preview mr-1 env_id)/instances" 'any(.items[]; .sleep.state == "sleeping")'
+  expect_equal "$(fetch -u "any:$password" "$url")" tiny "the response that wakes the preview"
+  expect_exit 22 fetch "$url"
+  expect_text "$work/err" 401
+  job 0 tiny "$(workflow gitlab stop-preview)" "${variables[@]}"
+}
+
+step_deploy() {
+  local push='repository_id=42&event_name=push&ref=refs/heads/main' client
+  client=VT_CLIENT_ID=$(cat "$home/deploys.id")
+  echo production >"$home/tiny/index.html"
+  github "$push" 0 tiny "$(workflow github deploy)" "$client"
+  echo 'production, again' >"$home/tiny/index.html"
+  github "$push" 0 tiny "$(workflow gitlab deploy); vt status --env prod; vt logs --env prod; vt rollback --env prod --yes --wait" "$client"
+}
+
+step_console() {
+  [ -d "$home/browser" ] || trust_server_in_browser
+  VT_E2E_INVITATION=$(operator users invite owner@example.com --json | jq -r .link) VT_E2E_ISSUER=$issuer VT_E2E_MANIFEST=$(cat "$home/tiny/vt.toml") \
+    VT_E2E_IMAGE=$(api "$(app_path)/releases" | jq -r '.items[0].image_ref') run_journey previews.ts e2e/previews.sh
+}
+
+kill_leader() {
+  local leader
+  expect_within 300 all_vote
+  leader=$(leader_host)
+  say "   killing the leader on host $leader: $(api "$(app_path)/previews" | jq -c '.items | group_by(.status) | map({(.[0].status): length}) | add')"
+  stop_role KILL "$(server_name "$leader")"
+  start_raft_server "$leader"
+}
+
+# up_range FIRST LAST FLAG...: each preview has its own image.
+up_range() {
+  local n
+  for n in $(seq "$1" "$2"); do
+    echo "preview $n" >"$home/tiny/index.html"
+    github "$pull_request&run_id=$n" 0 tiny "vt preview up load-$n --builder buildah ${*:3}" 2>>"$home/jobs.log"
+  done
+}
+
+step_servers() {
+  join_servers
+  expect_within 300 all_vote
+}
+
+step_many() {
+  api "$(app_path)/releases" | jq '.items | length' >"$home/releases"
+  operator preview enable --lifetime 1m --max-previews 50 --no-password --sleep-after 5m >/dev/null
+  up_range 1 20
+  kill_leader
+  up_range 21 46
+}
+
+step_forks() {
+  operator preview enable --database main --scrub "$home/scrub.sql" >/dev/null
+  up_range 47 49
+  kill_leader
+  operator preview enable --lifetime 3m >/dev/null
+  up_range 50 50 --wait
+  expect_within 30 prints 'preview 50' fetch "$(preview load-50 url)"
+}
+
+# The node runs the app and its database, and stores one volume.
+only_production_runs() { [ "$(find "$home/agent-4/container" -mindepth 1 -maxdepth 1 | wc -l) $(find "$home/agent-4/volumes" -size +1M | wc -l)" = '2 1' ]; }
+
+step_nothing_left() {
+  max_pause_tenths=3 expect_within 240 holds "$(app_path)/previews" 'all(.items[]; .status == "deleting")'
+  kill_leader
+  expect_within 120 holds "$(app_path)/previews" '.items == []'
+  expect_equal "$(api "$(app_path)/previews?include_deleted=true&limit=200" | jq '[.items[] | select(.detail == "it expired").name] | unique | length')" 50 "the expired previews"
+  expect_equal "$(names "$(app_path)/envs")" 'preview prod' "the environments"
+  expect_equal "$(names "$(org_path)/apps")" 'blog pg-main web' "the apps"
+  expect_equal "$(names "$(org_path)/databases")" main "the databases"
+  expect_equal "$(names "$(org_path)/volumes")" pg-main-db-data "the volumes"
+  expect_equal "$(api "$(app_path)/releases" | jq '.items | length')" "$(cat "$home/releases")" "the releases"
+  expect_equal "$(ls "$home/store/postgres")" "$(api "$(org_path)/databases" | jq -r '.items[0].id')" "the databases with backups"
+  expect_within 120 only_production_runs
+  expect_within 180 holds "/v2/$(repository)/tags/list" '.tags == []'
+  expect_equal "$(grep -c 'Added order' "$home/pebble.log")" 1 "the orders at the CA"
+  expect_equal "$(sql main 'SELECT count(email) FROM visits')" 41 "the rows of the source"
 }
 
 run_steps previews "$@"

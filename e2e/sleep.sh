@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Apps with sleep_after in production mode, on two hosts: the server, and a node with QEMU and an edge.
+# Apps with sleep_after in production mode, on three hosts: the server, a node with QEMU and an edge, and a node with containers.
 # Needs root and a built program (./dev build).
 # e2e/sleep.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
@@ -11,19 +11,20 @@ source e2e/lib/nodes.sh
 source e2e/lib/browser.sh
 source e2e/lib/sleep.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-sleep}
-hosts_count=2
-nodes=(2)
+hosts_count=3
+nodes=(2 3)
 edges=(2)
 nodes_begin sleep
 export VT_APP=shop
 
-all_steps() { printf '%s\n' up deploy edge instance race without_server console pool; }
+all_steps() { printf '%s\n' up deploy edge instance busy race without_server console pool container delete; }
 
 # of PROCESS FILTER: applies a jq filter to its ready instance.
 of() { operator instances list --json | jq -er --arg name "$1" ".items[] | select(.process_type == \$name and .status == \"ready\") | $2"; }
 is() { of "$@" >/dev/null || { sleep 1 && false; }; }
 inside() { operator exec --process "$1" -- sh -c "$2" </dev/null; }
 all_asleep() { expect_within 120 no_vms 2; }
+no_containers() { [[ $(on 3 ip -o link show type veth) != *'alias vt node_'* ]]; }
 logged() { grep -c "$1" "$home/agent-2.log" || true; }
 
 step_up() { sleep_cluster_up; }
@@ -56,6 +57,16 @@ step_instance() {
   inside web 'wget -qO /dev/null http://api:8080/passwd'
   expect_within 30 is api ".sleep.last_wake.cause == {source: \"instance\", address: \"$(of web .overlay_ipv6)\", port: 8080}"
   is web '.sleep.last_wake.cause.source == "session"'
+}
+
+step_busy() {
+  inside docs ': > /tmp/vt-keep-awake'
+  expect_equal "$(inside api 'sleep 8; echo finished')" finished "the output of a silent session"
+  { sleep 10 && expect_within 30 is web '.sleep.reason == "connection"' && printf 'GET /passwd HTTP/1.0\r\n\r\n'; } |
+    on 1 bash -c 'exec 3<>/dev/tcp/fd99::2/7000; cat >&3; grep -q hello <&3'
+  is docs '.sleep.reason == "keep_awake_file"'
+  inside docs 'busybox rm /tmp/vt-keep-awake'
+  all_asleep
 }
 
 step_race() {
@@ -93,13 +104,46 @@ step_console() {
 
 # The node has memory for two of the four processes, and its pool for one. The deploy replaces sleeping instances.
 step_pool() {
-  local name
+  local name waiting
   limit_pool 512
   for name in web api docs blog; do process $name 1h; done | deploy shop
   for name in web api docs blog; do
     fetch $name >/dev/null
     expect_equal "$(vm_count 2)" 1 "awake instances"
   done
+  inside blog ': > /tmp/vt-keep-awake'
+  fetch web >/dev/null &
+  waiting=$!
+  expect_within 40 is web '.sleep.reason == "sleep_pool_full"'
+  inside blog 'busybox rm /tmp/vt-keep-awake'
+  wait $waiting
+}
+
+step_container() {
+  local VT_APP=notes
+  if [ ! -d "$home/agent-3" ]; then
+    (nodes=(3) nodes_online=2 edges=() agent_flags=(--driver container --allow-weak-isolation) && join_machines)
+    operator nodes label node-3 zone=containers >/dev/null
+  fi
+  process notes 1s 'user = "root"' 'placement.require = ["zone=containers"]' 'mounts = [{ volume = "data", path = "/data" }]' \
+    '[[volumes]]' 'name = "data"' 'size = "1Gi"' | deploy notes
+  inside notes 'echo kept > /data/note'
+  for _ in 1 2 3; do
+    expect_within 120 no_containers
+    fetch notes >/dev/null
+  done
+  expect_within 30 is notes '.restart_count == 0 and .sleep.last_wake.cold and .sleep.state == "sleeping"'
+  show 0 status
+  expect_exit 124 operator exec --app shop --process web -- sh -c "busybox timeout 4 wget -q 'http://[$(of notes .overlay_ipv6)]:8080/' || exit 124"
+  is notes '.sleep.last_wake.cause.source == "edge"' || fail "another environment woke the instance"
+  expect_equal "$(inside notes 'cat /data/note')" kept "the volume's content"
+}
+
+step_delete() {
+  show 0 scale web=0 api=0 docs=0 blog=0 --yes --wait
+  all_asleep
+  expect_equal "$(find "$home/agent-2/sleep" "$run/2/secrets/sleep" -type f)$(on 2 ip -6 route show metric 1)" '' "saved states and routes"
+  show 0 cluster verify
 }
 
 run_steps sleep "$@"

@@ -26,7 +26,7 @@ case "${1:-append}" in
     build_all
     exec ./vt bench boot --kernel-bundle "$(readlink -f $bundle_link)" "${@:2}"
     ;;
-  footprint | sites | postgres)
+  footprint | sites | postgres | sleep)
     [ "$(id -u)" = 0 ] || die "this bench creates network namespaces: run it as root (sudo ./dev bench $1)"
     [ "$1" != sites ] || need_packages sitehost rival
     [ "$1" != postgres ] || need_packages images
@@ -40,5 +40,5 @@ case "${1:-append}" in
   scheduler) run SchedulerBench "${@:2}" ;;
   edge) exec scripts/bench-edge.sh "${@:2}" ;;
   http) exec scripts/bench-http.sh "${@:2}" ;;
-  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, footprint, sites, postgres, raft, scheduler, edge or http, not '$1'" ;;
+  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, footprint, sites, postgres, sleep, raft, scheduler, edge or http, not '$1'" ;;
 esac

@@ -32,7 +32,8 @@ need_packages() {
       compose) wanted+=(podman podman-compose netavark aardvark-dns iptables runc) ;;
       stock) wanted+=(mmdebstrap libnss3-tools) ;;
       previews) wanted+=(unbound python3-yaml) ;;
-      routes) wanted+=(mmdebstrap unbound npm python3-grpcio) ;;
+      routes) wanted+=(mmdebstrap unbound python3-grpcio) ;;
+      portable) wanted+=(mmdebstrap debian-archive-keyring qemu-user python3-yaml) ;;
       monitoring) wanted+=(prometheus python3) ;;
       rival) wanted+=(etcd-server wrk) ;;
       http-rival) wanted+=(nginx caddy nghttp2-client python3) ;;

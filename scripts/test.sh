@@ -162,7 +162,7 @@ stage_sleep() {
 }
 
 stage_previews() {
-  need_packages images previews
+  need_packages images browser previews
   command -v micromamba >/dev/null || die "this stage needs micromamba, which installs PostgreSQL 17"
   build_all
   e2e/previews.sh
@@ -280,6 +280,12 @@ stage_install_servers() {
   e2e/install.sh nixos machines ports first second laptop console_cli repeat certificate wildcard servers password
 }
 
+stage_portable() {
+  need_packages portable
+  build_all
+  e2e/portable.sh
+}
+
 stage_rented() {
   need_packages install rented
   command -v npm >/dev/null || need_packages console
@@ -378,12 +384,16 @@ stage_s3() {
 }
 
 stage_autoscale() {
+  need_packages browser
   build_all
   e2e/autoscale.sh
 }
 
 stage_monitoring() {
   need_packages monitoring
+  PATH=$PATH:$PWD/guest/build/mailpit/bin
+  command -v mailpit >/dev/null || micromamba create -y -q -p "$PWD/guest/build/mailpit" --override-channels -c conda-forge mailpit >&2 ||
+    die "this stage needs Mailpit: put it on the PATH, or micromamba, which installs it"
   build_all
   e2e/monitoring.sh
 }

@@ -153,5 +153,5 @@ join_machines() {
       --token-file "$home/token" --name "edge-$n" "${addresses[@]}" >&2
     start_edge "$n"
   done
-  expect_within 600 online ${#nodes[@]}
+  expect_within 600 online "${nodes_online:-${#nodes[@]}}"
 }

@@ -7,6 +7,7 @@ image=$registry/dev/hello:1
 agent_java_options=
 
 sleep_cluster_up() {
+  local nodes=(2)
   samples/hello/build.sh 1 >/dev/null
   # As on a systemd host. A tmpfs that the agent mounts itself would end with its mount namespace.
   mount --mkdir -t tmpfs -o mode=0700 tmpfs "$run/2/secrets"
@@ -16,7 +17,7 @@ sleep_cluster_up() {
   operator certs ca >"$home/ca.pem"
 }
 
-# process NAME SLEEP_AFTER: prints a process of 256 MiB whose HTTP server listens on IPv4 only, and its route NAME.apps.internal.
+# process NAME SLEEP_AFTER [LINE...]: prints a process of 256 MiB whose HTTP server listens on IPv4 only, and its route NAME.apps.internal.
 process() {
   cat <<TOML
 [processes.$1]
@@ -26,6 +27,7 @@ resources = { memory = "256Mi", cpu = 0.1, disk = "1Gi" }
 ports = [{ name = "http", internal = 8080 }]
 health = { port = "http", type = "http", path = "/passwd", interval_seconds = 2, timeout_seconds = 2 }
 stop.grace_seconds = 1
+$(printf '%s\n' "${@:3}")
 [[routes]]
 kind = "http"
 hostname = "$1.apps.internal"
