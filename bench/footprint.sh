@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# ./dev bench footprint: the start-up time of the client, beside kubectl if it is on the PATH, and the resident memory of each role
-# after 60 idle seconds, in production mode with one node and one edge.
+# ./dev bench footprint: the start-up time of the client, beside kubectl if it is on the PATH, and the memory of a one-machine
+# installation in production mode: right after deploys, sign-ins and traffic, and a minute later. The app's own memory is not counted.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
@@ -11,9 +11,11 @@ hosts_prefix=vt-bench-foot
 hosts_count=1
 nodes=(1)
 edges=(1)
+agent_flags=(--driver container --allow-weak-isolation)
 nodes_begin footprint
+export VT_ORG=dev VT_PROJECT=bench VT_APP=shop VT_ENV=prod
 
-all_steps() { printf '%s\n' start_up memory; }
+all_steps() { printf '%s\n' start_up use memory; }
 
 # median_millis COMMAND...: of 21 runs.
 median_millis() {
@@ -33,14 +35,59 @@ step_start_up() {
   if command -v kubectl >/dev/null; then echo "kubectl version --client: $(median_millis kubectl version --client) ms"; fi
 }
 
-step_memory() {
-  local name
+fetch() { on 1 curl -fsSg --max-time 600 --cacert "$home/server/ca.pem" "$@" >/dev/null; }
+app() { fetch --no-globoff --resolve 'shop.home.arpa:443:[fd99::1]' "https://shop.home.arpa/?[1-$1]"; }
+auth() { fetch -H "Origin: $api_urls" --json "$2" "$api_urls/v1/auth/$1"; }
+
+step_use() {
+  local version account='email: "user@example.com"' password='password: "correct horse battery staple"'
   cluster_up
-  sleep 60
-  for name in server agent-1 edge-1; do
-    awk -v name="${name%-1}" '/^VmRSS/ { all = $2 } /^RssAnon/ { printf "%s: %d MB resident, %d MB of it anonymous\n", name, all * 1.024 / 1000, $2 * 1.024 / 1000 }' \
-      "/proc/$(cat "$home/$name.pid")/status"
+  operator projects create bench >/dev/null
+  operator apps create shop >/dev/null
+  operator envs create prod >/dev/null
+  operator secrets confirm --none --yes >/dev/null
+  { sed '/^\[\[routes/,$d; s/"hello"/"shop"/; /^project/d' samples/hello/vt.toml &&
+    printf '[[routes]]\nkind = "http"\nhostname = "shop.home.arpa"\nprocess = "web"\nport = "http"\n'; } >"$home/vt.toml"
+  for version in 1 2 1 2; do
+    samples/hello/build.sh $version >/dev/null
+    operator image push guest/build/samples/hello-$version "$registry/dev/hello:$version" >/dev/null 2>&1
+    expect_exit 0 operator deploy --manifest "$home/vt.toml" --image "$registry/dev/hello:$version" --yes --wait
   done
+  auth invitations/accept "$(operator users create user@example.com --json | jq "{token: .secret, $password}")"
+  for _ in 1 2 3; do auth login "$(jq -n "{$account, $password}")"; done
+  expect_within 60 app 1
+  app 2000
+  echo "Authorization: Bearer $(operator auth tokens create bench --format ids)" >"$home/header"
+  # shellcheck disable=SC2046 # one argument per request
+  fetch -H "@$home/header" $(for _ in $(seq 200); do printf "$api_urls/v1/%s " nodes problems cluster/events orgs; done)
+}
+
+# mebibytes PID...: the proportional set size, which counts a shared page once in the total.
+mebibytes() { printf '/proc/%s/smaps_rollup\n' "$@" | xargs cat | awk '/^Pss:/ { sum += $2 } END { printf "%d", sum / 1024 }'; }
+
+report() {
+  local edge postmaster name line=$1: total=0 size pids
+  edge=$(cat "$home/edge-1.pid")
+  postmaster=$(find "$home/server" -name postmaster.pid -exec head -n 1 {} +)
+  for name in server PostgreSQL agent edge proxy; do
+    case $name in
+      server) pids=$(cat "$home/server.pid") ;;
+      PostgreSQL) pids="$postmaster $(pgrep -P "$postmaster")" ;;
+      agent) pids=$(cat "$home/agent-1.pid") ;;
+      edge) pids=$edge ;;
+      proxy) pids=$(pgrep -P "$edge") ;;
+    esac
+    # shellcheck disable=SC2086 # a list of numbers
+    size=$(mebibytes $pids)
+    line+=" $name $size," total=$((total + size))
+  done
+  echo "$line total $total MiB"
+}
+
+step_memory() {
+  report 'after use'
+  for _ in $(seq 60); do app 1 && sleep 1; done
+  report 'a minute later, at one request a second'
 }
 
 run_steps footprint "$@"

@@ -245,6 +245,7 @@ public final class AgentRole {
 
         @Override
         public int run() {
+            HeapTrimmer.start();
             return AgentCommands.run(options(), metricsAddress);
         }
     }

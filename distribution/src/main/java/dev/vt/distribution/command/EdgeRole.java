@@ -162,6 +162,7 @@ public final class EdgeRole {
 
         @Override
         public int run() {
+            HeapTrimmer.start();
             return EdgeCommands.run(options());
         }
     }

@@ -119,6 +119,7 @@ public final class ServerRole {
 
         @Override
         public int run() {
+            HeapTrimmer.start();
             return ServerMain.run(command, flags());
         }
     }

@@ -61,6 +61,8 @@ final class Database implements AutoCloseable {
         config.setPoolName("vt-views");
         config.setMaximumPoolSize(readConnections);
         config.setMinimumIdle(Math.min(2, readConnections));
+        // Each connection is a PostgreSQL process with several MiB of caches.
+        config.setIdleTimeout(Duration.ofSeconds(30).toMillis());
         config.setReadOnly(true);
         // Set per session, which saves each read two round trips.
         config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
