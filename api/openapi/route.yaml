@@ -19,7 +19,7 @@ paths:
                 required: [items, next_cursor]
     post:
       operationId: routes.create
-      summary: Route a hostname or a port to a process
+      summary: Route a hostname or a port to a process or a standalone VM
       requestBody:
         required: true
         content:
@@ -33,7 +33,8 @@ paths:
                   properties:
                     process_type: { type: string }
                     port: { type: [integer, string], description: The number or the name of a declared port. }
-                  required: [process_type, port]
+                  required: [port]
+                target_vm_id: { $ref: "#/components/schemas/Id", description: "A standalone VM instead of target.process_type. Only operators can route to a VM, and target.port must be a number." }
                 hostname: { type: string }
                 listen_port: { type: integer, minimum: 1, maximum: 65535 }
                 path_prefix: { type: string, description: "Only for kind http, for example /api. Omit it to match every path." }
@@ -69,6 +70,23 @@ paths:
                     items: { $ref: "#/components/schemas/Endpoint" }
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
                 required: [items, next_cursor]
+  /v1/vms/{vm_id}/routes:
+    get:
+      operationId: routes.of_vm
+      summary: "List the routes to a standalone VM, in all environments"
+      responses:
+        "200":
+          description: One page of results
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  items:
+                    type: array
+                    items: { $ref: "#/components/schemas/Route" }
+                  next_cursor: { $ref: "#/components/schemas/NextCursor" }
+                required: [items, next_cursor]
   /v1/orgs/{org_id}/routes/{route_id}:
     get:
       operationId: routes.get
@@ -94,6 +112,7 @@ paths:
                   properties:
                     process_type: { type: string }
                     port: { type: [integer, string], description: The number or the name of a declared port. }
+                target_vm_id: { $ref: "#/components/schemas/Id", description: "A standalone VM instead of target.process_type. Only operators can route to a VM, and target.port must be a number." }
                 proxy_protocol: { enum: ["off", v2] }
                 backend_expects_proxy_protocol: { type: boolean }
                 ipv4: { enum: ["off", also, required] }
@@ -175,6 +194,7 @@ components:
           properties:
             process_type: { type: string, pattern: "^[a-z][a-z0-9-]{0,31}$" }
             port: { type: integer, minimum: 1, maximum: 65535 }
+            vm_id: { $ref: "#/components/schemas/Id", description: "The standalone VM that receives the traffic; process_type is then vm." }
           required: [process_type, port]
         proxy_protocol: { enum: ["off", v2] }
         backend_expects_proxy_protocol: { type: boolean }

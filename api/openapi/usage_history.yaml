@@ -15,6 +15,14 @@ paths:
         - { $ref: "#/components/parameters/UsageWindow" }
       responses:
         "200": { $ref: "#/components/responses/UsageHistory" }
+  /v1/vms/{vm_id}/metrics:
+    get:
+      operationId: usage_history.vm
+      summary: Get the recent CPU, memory and request history of a standalone VM
+      parameters:
+        - { $ref: "#/components/parameters/UsageWindow" }
+      responses:
+        "200": { $ref: "#/components/responses/UsageHistory" }
 components:
   parameters:
     UsageWindow:
@@ -37,15 +45,15 @@ components:
         step_seconds: { type: integer, description: The time between two points. }
         series:
           type: array
-          description: One series for each instance that has a sample in the window, including stopped ones, or one for the node.
+          description: One series for each instance that has a sample in the window, including stopped ones, or one for the node or VM.
           items: { $ref: "#/components/schemas/UsageSeries" }
     UsageSeries:
       type: object
       required: [id, name, kind, points]
       properties:
         id: { $ref: "#/components/schemas/Id" }
-        name: { type: string, description: A label for the instance or node. }
-        kind: { type: string, enum: [instance, node] }
+        name: { type: string, description: A label for the instance, node or VM. }
+        kind: { type: string, enum: [instance, node, vm] }
         points:
           type: array
           description: One point for each step of the window, oldest first. All series of a response have the same times.

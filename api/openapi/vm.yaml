@@ -367,6 +367,19 @@ components:
                 data_time: { $ref: "#/components/schemas/Time" }
                 restored_at: { $ref: "#/components/schemas/Time" }
             - type: "null"
+        failed_operation:
+          description: The VM's newest operation, if it failed recently and was not cancelled.
+          oneOf:
+            - type: object
+              required: [id, kind, failed_at]
+              properties:
+                id: { type: string }
+                kind: { type: string }
+                node_id: { type: string, description: "The target of a migration." }
+                reason_code: { type: string }
+                detail: { type: string }
+                failed_at: { $ref: "#/components/schemas/Time" }
+            - type: "null"
         operation:
           description: The disk operation in progress.
           oneOf:

@@ -42,7 +42,10 @@ export function RouteTable({ context, editable }: EnvProps & { editable?: boolea
           },
         },
         { header: 'Kind', cell: (route) => KIND_LABELS[route.kind] },
-        { header: 'Target', cell: ({ target }) => <span class="mono">{`${target.process_type}:${target.port}`}</span> },
+        {
+          header: 'Target',
+          cell: ({ target }) => <span class="mono">{`${target.vm_id ?? target.process_type}:${target.port}`}</span>,
+        },
         editable && { header: 'Options', cell: ({ options }) => options && <Options {...options} /> },
         editable && {
           header: 'Defined in',

@@ -1,4 +1,4 @@
-import { envFlags, send, type Schema } from '../../api';
+import { envFlags, send, useList, useSession, type EnvContext, type Schema } from '../../api';
 import { Action } from '../../ui';
 import { envPath, guarded, useProcessTypes, type EnvProps } from '../context';
 
@@ -17,27 +17,48 @@ export const KIND_LABELS: Record<Route['kind'], string> = {
 
 const KINDS = ['http', 'tls_passthrough', 'tcp_raw'] as const;
 
-function targetFields(processes: string[], target?: Route['target']) {
+interface Target {
+  /** A process type, or the id of a VM. */
+  value: string;
+  label: string;
+  flags: string[];
+}
+
+const isVm = (value: string) => /^vm_[0-9a-z]{26}$/.test(value);
+
+/** Reads what a route can target: the processes of the environment and, for an operator, the VMs. */
+function useTargets(context: EnvContext): Target[] {
+  const vms = useList('/v1/vms', {}, { enabled: useSession().caller.operator, poll: false }).data ?? [];
+  return [
+    ...useProcessTypes(context).map((type) => ({ value: type, label: type, flags: ['--process', type] })),
+    ...vms.map(({ id, name }) => ({ value: id, label: `VM ${name}`, flags: ['--vm', name] })),
+  ];
+}
+
+const flagsOf = (targets: Target[], chosen: string) => targets.find(({ value }) => value === chosen)?.flags;
+
+function targetFields(targets: Target[], target?: Route['target']) {
   return {
     process: {
-      label: 'Process',
+      label: targets.some(({ value }) => isVm(value)) ? 'Process or VM' : 'Process',
       type: 'select',
-      options: processes,
-      initial: target?.process_type,
+      options: targets,
+      initial: target?.vm_id ?? target?.process_type,
       path: '/target/process_type',
     },
     targetPort: {
       label: 'Target port',
       required: true,
       initial: target && String(target.port),
-      hint: 'The number or the name of a port in vt.toml.',
+      hint: 'A number, or the name of a port in vt.toml.',
       path: '/target/port',
     },
   } as const;
 }
 
 function toTarget({ process, targetPort }: { process: string; targetPort: string }) {
-  return { process_type: process, port: /^\d+$/.test(targetPort) ? Number(targetPort) : targetPort };
+  const port = /^\d+$/.test(targetPort) ? Number(targetPort) : targetPort;
+  return isVm(process) ? { target: { port }, target_vm_id: process } : { target: { process_type: process, port } };
 }
 
 /** The next deploy would undo a change to a route of the manifest. */
@@ -46,13 +67,13 @@ const inManifest = (route: Route) => route.managed_by === 'manifest' && 'Change 
 const nameOf = (route: Route) => route.hostname ?? String(route.listen_port);
 
 export function CreateRoute({ context }: EnvProps) {
-  const processes = useProcessTypes(context);
+  const targets = useTargets(context);
   return (
     <Action
       label="Add route"
       icon="plus"
       needs="developer"
-      disabled={processes.length === 0 && 'Deploy the app first'}
+      disabled={targets.length === 0 && 'Deploy the app first'}
       fields={{
         kind: { label: 'Kind', type: 'select', options: KINDS.map((value) => ({ value, label: KIND_LABELS[value] })) },
         hostname: {
@@ -71,14 +92,14 @@ export function CreateRoute({ context }: EnvProps) {
           max: 65535,
           codes: ['port_denied', 'port_taken', 'route_kind_conflict'],
         },
-        ...targetFields(processes),
+        ...targetFields(targets),
       }}
       hide={({ kind }) => [kind === 'tcp_raw' && 'hostname', kind !== 'http' && 'path_prefix']}
       command={({ kind, hostname, path_prefix, listen_port, process, targetPort }) => [
         ['vt', 'routes', 'create', '--kind', kind],
         kind !== 'tcp_raw' && ['--hostname', hostname || 'HOST'],
         kind === 'http' && path_prefix && ['--path-prefix', path_prefix],
-        ['--port', listen_port || 'PORT', '--process', process, '--target-port', targetPort || 'PORT'],
+        ['--port', listen_port || 'PORT', flagsOf(targets, process), '--target-port', targetPort || 'PORT'],
         envFlags(context),
       ]}
       run={(values, key) => {
@@ -88,7 +109,7 @@ export function CreateRoute({ context }: EnvProps) {
           hostname: kind === 'tcp_raw' ? undefined : values.hostname,
           path_prefix: (kind === 'http' && values.path_prefix) || undefined,
           listen_port: Number(values.listen_port),
-          target: toTarget(values),
+          ...toTarget(values),
         };
         return send('post', '/v1/orgs/{org_id}/envs/{env_id}/routes', envPath(context), { body, key });
       }}
@@ -97,6 +118,7 @@ export function CreateRoute({ context }: EnvProps) {
 }
 
 export function EditRoute({ context, route }: Props) {
+  const targets = useTargets(context);
   const path = { org_id: route.org_id, route_id: route.id };
   return (
     <Action
@@ -105,9 +127,14 @@ export function EditRoute({ context, route }: Props) {
       submitLabel="Save"
       small
       needs="developer"
-      disabled={inManifest(route)}
+      disabled={
+        inManifest(route) ||
+        (Boolean(route.target.vm_id) &&
+          !targets.some(({ value }) => isVm(value)) &&
+          'Only an operator can change a route to a VM')
+      }
       fields={{
-        ...targetFields(useProcessTypes(context), route.target),
+        ...targetFields(targets, route.target),
         max_connections: {
           label: 'Connection limit per edge',
           type: 'number',
@@ -118,12 +145,12 @@ export function EditRoute({ context, route }: Props) {
         },
       }}
       command={({ process, targetPort, max_connections }) => [
-        ['vt', 'routes', 'update', route.id, '--process', process, '--target-port', targetPort || 'PORT'],
+        ['vt', 'routes', 'update', route.id, flagsOf(targets, process), '--target-port', targetPort || 'PORT'],
         ['--max-connections', max_connections || 'N', envFlags(context)],
       ]}
       run={(values, key) =>
         send('patch', '/v1/orgs/{org_id}/routes/{route_id}', path, {
-          body: { target: toTarget(values), max_connections: Number(values.max_connections) },
+          body: { ...toTarget(values), max_connections: Number(values.max_connections) },
           key,
         })
       }

@@ -1,5 +1,5 @@
 import { send, useList } from '../../api';
-import { Action, Empty, humanize, Status, Table, Time } from '../../ui';
+import { Action, Empty, humanize, Notice, Status, Table, Time } from '../../ui';
 import { NodeLink } from '../links';
 import { Explained, reasonOf } from '../parts';
 import type { Vm } from './lifecycle';
@@ -14,6 +14,29 @@ export function CancelOperation({ id, kind }: { id: string; kind: string }) {
       command={() => ['vt', 'vms', 'operations', 'cancel', id]}
       run={(_, key) => send('post', '/v1/operations/{operation_id}/cancel', { operation_id: id }, { key })}
     />
+  );
+}
+
+/** Shows why the newest operation failed, until another one starts. */
+export function FailedOperation({ vm }: { vm: Vm }) {
+  const failed = vm.failed_operation;
+  if (!failed) return null;
+  return (
+    <Notice tone="warn">
+      <div class="stack tight">
+        <p>
+          {failed.node_id ? (
+            <>
+              The migration to <NodeLink id={failed.node_id} />
+            </>
+          ) : (
+            `The ${failed.kind} operation`
+          )}{' '}
+          failed <Time value={failed.failed_at} />.
+        </p>
+        <p>{reasonOf(failed)}</p>
+      </div>
+    </Notice>
   );
 }
 

@@ -25,19 +25,23 @@ import { CreateTemplate } from './CreateTemplate';
 import { ExportVm } from './ExportVm';
 import { Guest } from './Guest';
 import type { Vm } from './lifecycle';
-import { CancelOperation, Operations } from './Operations';
+import { CancelOperation, FailedOperation, Operations } from './Operations';
 import { PowerActions } from './PowerActions';
 import { describeSize } from './size';
 import { Snapshots } from './Snapshots';
 import { CloneVm, DeleteVm, EditVm, MigrateVm, ResizeVm } from './VmActions';
+import { VmRoutes } from './VmRoutes';
+import { VmUsage } from './VmUsage';
 
 const PARENT = { label: 'VMs', href: '/cluster/vms' };
 
 const TABS = [
   { label: 'Overview', page: '', content: Overview },
+  { label: 'Usage', page: '/usage', content: VmUsage },
   { label: 'Disks', page: '/disks', content: VmDisks },
   { label: 'Snapshots', page: '/snapshots', content: Snapshots },
   { label: 'Backups', page: '/backups', content: BackupsOfVm },
+  { label: 'Routes', page: '/routes', content: VmRoutes },
   { label: 'Placement', page: '/placement', content: VmPlacement },
   { label: 'Operations', page: '/operations', content: Operations },
   { label: 'Logs', page: '/logs', content: Logs },
@@ -78,6 +82,7 @@ export default function VmPage() {
           }
         >
           <Progress vm={vm} />
+          <FailedOperation vm={vm} />
           <Content vm={vm} />
         </Page>
       )}

@@ -24,6 +24,27 @@ public final class JobThread<J> {
     @FunctionalInterface
     public interface Body {
         JobResult run(Cancellation cancellation) throws InterruptedException;
+
+        /** Returns the detail to report if {@link #run} throws. There is none by default, because tenants see it. */
+        default String detail(Exception failure) {
+            return "";
+        }
+
+        /** Returns a body that reports the causes of its failures, for a job whose result only operators see. */
+        default Body withCauses() {
+            Body plain = this;
+            return new Body() {
+                @Override
+                public JobResult run(Cancellation cancellation) throws InterruptedException {
+                    return plain.run(cancellation);
+                }
+
+                @Override
+                public String detail(Exception failure) {
+                    return Causes.of(failure);
+                }
+            };
+        }
     }
 
     private final J job;
@@ -94,13 +115,14 @@ public final class JobThread<J> {
                     e.problem() == PoolException.Problem.CANCELLED
                             ? "driver_error"
                             : e.problem().code(),
-                    e);
+                    e,
+                    body);
         } catch (BackupException e) {
-            return failed(e.problem().code(), e);
+            return failed(e.problem().code(), e, body);
         } catch (ToolException e) {
-            return failed("driver_error", e);
+            return failed("driver_error", e, body);
         } catch (InterruptedException e) {
-            return failed("driver_error", e);
+            return failed("driver_error", e, body);
         } catch (RuntimeException | Error e) {
             log.error("job failed unexpectedly job={}", name, e);
             return JobResult.failed("driver_error", "agent_internal");
@@ -111,7 +133,7 @@ public final class JobThread<J> {
         }
     }
 
-    private JobResult failed(String code, Exception cause) {
+    private JobResult failed(String code, Exception cause, Body body) {
         String reason = cancellation.isCancelled() ? "timeout" : code;
         // The source of a successful migration also ends this way.
         if (dropped) {
@@ -119,6 +141,6 @@ public final class JobThread<J> {
         } else {
             log.warn("job failed job={} reason={}", name, reason, cause);
         }
-        return JobResult.failed(reason, "");
+        return JobResult.failed(reason, cancellation.isCancelled() ? "" : body.detail(cause));
     }
 }

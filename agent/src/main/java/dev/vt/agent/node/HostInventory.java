@@ -4,6 +4,7 @@ import dev.vt.agent.pool.Pool;
 import dev.vt.api.node.DataDisk;
 import dev.vt.api.node.GuestSetup;
 import dev.vt.api.node.Inventory;
+import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.SleepStatus;
 import dev.vt.api.node.VmBackupJob;
@@ -63,6 +64,7 @@ final class HostInventory {
                                         VmBackupJob.CAPABILITY,
                                         DataDisk.CAPABILITY,
                                         GuestSetup.CAPABILITY,
+                                        PlannedVm.SNAPSHOT_MIGRATION,
                                         SleepStatus.CAPABILITY))
                         .toList());
     }

@@ -147,7 +147,8 @@ record ObservedState(
             view.sleep().ifPresent(sleep -> instance.set("sleep", Json.toTree(sleep)));
             instances
                     .stats(view.instanceId())
-                    .ifPresent(stats -> instance.put("host_cpu_ms", stats.cpuMicros() / 1000));
+                    .ifPresent(stats -> instance.put("host_cpu_ms", stats.cpuMicros() / 1000)
+                            .put("host_memory_bytes", stats.residentBytes()));
             view.metrics()
                     .ifPresent(metrics -> instance.put(
                                     "memory_bytes", metrics.memoryTotalBytes() - metrics.memoryAvailableBytes())

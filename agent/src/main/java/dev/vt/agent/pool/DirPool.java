@@ -333,6 +333,31 @@ public final class DirPool implements Pool {
     }
 
     @Override
+    public StagedDevice stageSnapshot(
+            String volumeId, String snapshotId, long bytes, @Nullable Path base, BooleanSupplier cancelled) {
+        StagedDevice staged = newStaged(volumeId + "." + snapshotId + SUFFIX, snapshotPath(volumeId, snapshotId), 0);
+        boolean ready = false;
+        try {
+            if (base != null) {
+                if (pausesWriters()) {
+                    setLength(staged.path(), Files.size(base));
+                }
+                shareOrCopy(base, staged.path(), cancelled);
+            }
+            setLength(staged.path(), bytes);
+            StateFiles.makeDirectory(snapshotDirectory(volumeId));
+            ready = true;
+            return staged;
+        } catch (IOException e) {
+            throw failed("create snapshot " + snapshotId, e);
+        } finally {
+            if (!ready) {
+                staged.close();
+            }
+        }
+    }
+
+    @Override
     public StagedDevice copySnapshot(Path snapshot, String copyId, BooleanSupplier cancelled) {
         StagedDevice staged = null;
         try {

@@ -119,6 +119,15 @@ public interface Pool {
     long takeSnapshot(String volumeId, String snapshotId, BooleanSupplier cancelled);
 
     /**
+     * Stages a snapshot that arrives from another node. The device need not exist yet.
+     *
+     * @param base a snapshot in this pool that provides the initial content; null for zeros
+     * @throws PoolException {@code POOL_LOW_SPACE}, {@code CANCELLED}
+     */
+    StagedDevice stageSnapshot(
+            String volumeId, String snapshotId, long bytes, @Nullable Path base, BooleanSupplier cancelled);
+
+    /**
      * Creates or atomically replaces a device with a copy of another device or a snapshot.
      *
      * @param source a file in this pool that is not written during the copy

@@ -1,6 +1,7 @@
 package dev.vt.agent.vm;
 
 import dev.vt.agent.boot.BootException;
+import dev.vt.agent.diskjob.Causes;
 import dev.vt.agent.diskjob.ConsistentCopy;
 import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.diskjob.JobResult;
@@ -23,7 +24,6 @@ import dev.vt.backup.Cancellation;
 import dev.vt.runtime.Migration;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.channel.GuestChannel;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -67,6 +67,8 @@ final class DiskOperations {
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(45);
     /** How long the source waits for the servers to decide the result of a migration. */
     private static final Duration DECISION_TIMEOUT = Duration.ofSeconds(60);
+
+    private static final Duration PEER_REPORTS_WITHIN = Duration.ofSeconds(3);
 
     /** Limited because a copy saturates the node's disk. */
     private static final int MAX_CONCURRENT = 2;
@@ -179,18 +181,16 @@ final class DiskOperations {
             case RESTORE -> restored(vm, operation, cancellation);
             case SEND ->
                 runs.isMoving(vmId)
-                        ? JobResult.failed("migration_failed", "the agent was restarted")
-                        : moved(
-                                operation,
-                                cancellation,
-                                peer -> guest == Guest.RUNNING
-                                        ? sendRunning(vmId, peer)
-                                        : sendDisks(vm, peer, cancellation));
+                        ? JobResult.failed("migration_failed", "the source node's agent was restarted")
+                        : moved(operation, cancellation, peer -> {
+                            SnapshotTransfer.send(disks.locate(vm), vm.snapshots(), peer, cancellation::isCancelled);
+                            return guest == Guest.RUNNING ? sendRunning(vmId, peer) : sendDisks(vm, peer, cancellation);
+                        });
             case RECEIVE ->
                 runs.isMoving(vmId)
                         ? JobResult.moved("", pool.size(vmId))
                         : moved(operation, cancellation, peer -> {
-                            String bootId = new DataInputStream(peer.input()).readUTF();
+                            String bootId = SnapshotTransfer.receive(disks.locate(vm), peer, cancellation::isCancelled);
                             return bootId.isEmpty()
                                     ? receiveDisks(vm, peer, cancellation)
                                     : receiveRunning(vm, bootId, peer);
@@ -198,7 +198,7 @@ final class DiskOperations {
         };
     }
 
-    /** Sends the guest's boot id, which opens every transfer. It is empty for a stopped VM. */
+    /** Sends the guest's boot id, which precedes the disks. It is empty for a stopped VM. */
     private static void sendBootId(Transfers.Connection peer, String bootId) throws IOException {
         new DataOutputStream(peer.output()).writeUTF(bootId);
     }
@@ -235,7 +235,8 @@ final class DiskOperations {
                     .array());
         } catch (IOException e) {
             log.warn("could not confirm the handover to the other node vm={}", vmId, e);
-            return JobResult.failed("migration_failed", "");
+            return JobResult.failed(
+                    "migration_failed", "the source node could not confirm the handover: " + Causes.of(e));
         }
         log.info("vm sent vm={} pause_ms={} bytes={}", vmId, sent.pause().toMillis(), sent.bytes());
         // The plan cancels this job once the servers have decided.
@@ -277,21 +278,37 @@ final class DiskOperations {
     private JobResult moved(Operation operation, Cancellation cancellation, MigrationSide side)
             throws InterruptedException {
         for (int tries = 1; ; tries++) {
+            Transfers.Connection opened = null;
             try (Transfers.Connection peer = transfers.open(operation.operationId())) {
+                opened = peer;
                 return side.run(peer);
             } catch (VmDriverException | BootException | IllegalStateException e) {
                 log.warn("live migration failed operation={}", operation.operationId(), e);
-                boolean explained = e instanceof VmDriverException refused
-                        && refused.detail().equals(Migration.INCOMPATIBLE);
-                return JobResult.failed("migration_failed", explained ? String.valueOf(e.getMessage()) : "");
+                return failedMove(operation, "migration_failed", e, opened);
+            } catch (PoolException e) {
+                log.warn("could not move a disk operation={}", operation.operationId(), e);
+                return failedMove(operation, e.problem().code(), e, opened);
             } catch (IOException e) {
                 if (cancellation.isCancelled() || tries == MAX_ATTEMPTS) {
                     log.warn("disk transfer failed operation={}", operation.operationId(), e);
-                    return JobResult.failed("transfer_failed", "");
+                    return failedMove(operation, "transfer_failed", e, opened);
                 }
                 log.info("retrying disk transfer operation={}", operation.operationId(), e);
             }
         }
+    }
+
+    /** The first report ends the operation, so a node that only lost its peer lets that peer report the real cause. */
+    private static JobResult failedMove(
+            Operation operation, String reason, Exception cause, Transfers.@Nullable Connection peer)
+            throws InterruptedException {
+        String node = operation.kind() == Operation.Kind.SEND ? "source" : "target";
+        if (peer != null && peer.isLost()) {
+            Thread.sleep(PEER_REPORTS_WITHIN);
+            return JobResult.failed(
+                    reason, "the " + node + " node lost the connection to the other node: " + Causes.of(cause));
+        }
+        return JobResult.failed(reason, "on the " + node + " node: " + Causes.of(cause));
     }
 
     private JobResult cloned(PlannedVm vm, Operation operation, Guest guest, Cancellation cancellation)

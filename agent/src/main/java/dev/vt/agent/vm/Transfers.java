@@ -67,6 +67,8 @@ public final class Transfers {
         private final BlockingQueue<Optional<ByteString>> data = new ArrayBlockingQueue<>(READ_AHEAD);
         private final InputStream input = new Input();
         private final Thread reader;
+        private volatile boolean lost;
+        private volatile boolean closed;
 
         private Connection(BlockingClientCall<TransferPiece, TransferPiece> call, String operationId)
                 throws IOException {
@@ -88,6 +90,7 @@ public final class Transfers {
                 } catch (StatusException e) {
                     log.info("transfer ended status={}", e.getStatus().getCode());
                 }
+                lost = !closed;
                 controlMessages.put(Optional.empty());
                 data.put(Optional.empty());
             } catch (InterruptedException e) {
@@ -100,10 +103,16 @@ public final class Transfers {
             try {
                 call.write(piece);
             } catch (StatusException e) {
+                lost = true;
                 throw new IOException("lost the connection to the other node", e);
             } catch (InterruptedException e) {
                 throw interrupted(e);
             }
+        }
+
+        /** Whether the other node or the server ended the connection. */
+        boolean isLost() {
+            return lost;
         }
 
         void sendControl(byte[] word) throws IOException {
@@ -190,6 +199,7 @@ public final class Transfers {
 
         @Override
         public void close() {
+            closed = true;
             call.cancel("transfer closed", null);
             reader.interrupt();
         }

@@ -370,7 +370,7 @@ final class VmActor {
                 operation.operationId() + " of " + vmId,
                 Instant.MAX,
                 diskOperations.permits(operation.kind()),
-                diskOperations.of(wanted, operation, guest),
+                diskOperations.of(wanted, operation, guest).withCauses(),
                 end -> mailbox.replace(
                         message -> false, new Message.OperationFinished(Objects.requireNonNull(self.get()), end)));
         self.set(next);

@@ -38,6 +38,9 @@ public record PlannedVm(
         @Nullable Operation operation,
         @Nullable WorkloadSpec spec,
         @Nullable VmBackupJob backup) {
+    /** The capability of an agent that sends and receives the snapshots of a migrating VM. */
+    public static final String SNAPSHOT_MIGRATION = "snapshot_migration";
+
     /** Plans of older servers have no snapshots. */
     @SuppressWarnings("NullAway")
     public PlannedVm {

@@ -230,8 +230,11 @@ public final class ProjectReader {
         return get(path("envs", envId) + "/scale", "the scale", Scales.class).processes();
     }
 
+    /** Omits the routes to standalone VMs, which are no part of a project. */
     public List<RouteItem> routes(String envId) {
-        return list(path("envs", envId) + "/routes", "routes", RouteItem.class);
+        return list(path("envs", envId) + "/routes", "routes", RouteItem.class).stream()
+                .filter(route -> route.target().vmId() == null)
+                .toList();
     }
 
     /** Returns the releases that the processes of an environment should run, newest first. */

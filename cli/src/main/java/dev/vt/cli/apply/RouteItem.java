@@ -20,7 +20,8 @@ public record RouteItem(
         String balance,
         int maxConnections,
         Options options) {
-    public record Backend(String processType, int port) {}
+    public record Backend(
+            String processType, int port, @Nullable String vmId) {}
 
     public record Options(
             boolean stripPrefix,

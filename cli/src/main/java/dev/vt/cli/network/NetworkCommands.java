@@ -157,8 +157,14 @@ final class NetworkCommands {
             put(body, "ipv6", ipv6);
             put(body, "ipv4", ipv4);
             Doc response = session.change("POST", vms(session, network), body, "adding " + vm + " to " + network);
+            String note = response.str("resource.bridge").isEmpty()
+                    ? ""
+                    : "; it gets its address from the LAN, through cloud-init or a DHCP client of its own";
             return Receipt.done(
-                    session, vm + " joined " + network, response, new Receipt.Next("start", "vt vms start " + vm));
+                    session,
+                    vm + " joined " + network + note,
+                    response,
+                    new Receipt.Next("start", "vt vms start " + vm));
         }
     }
 

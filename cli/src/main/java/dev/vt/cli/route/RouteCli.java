@@ -20,7 +20,7 @@ public final class RouteCli implements ResourceProvider {
                     Column.of("KIND", "kind"),
                     new Column("HOSTNAME", doc -> doc.str("hostname") + doc.str("path_prefix")),
                     Column.of("PORT", "listen_port"),
-                    new Column("TARGET", doc -> doc.str("target.process_type") + ":" + doc.str("target.port")),
+                    new Column("TARGET", RouteCli::target),
                     Column.of("MANAGED", "managed_by"))
             .namedBy(RouteCli::addresses);
 
@@ -64,6 +64,7 @@ public final class RouteCli implements ResourceProvider {
                         "endpoints",
                         "Show the public addresses of routes and their state",
                         RouteCli::addEndpointsCommands));
+        commands.extend("vms", vms -> vms.add("routes", VmRoutesCommand::new));
         commands.movedTo("routes endpoints", "endpoints", "endpoint");
         commands.extend(
                 "routes",
@@ -83,7 +84,10 @@ public final class RouteCli implements ResourceProvider {
                         "vt routes create --kind http --hostname shop.example.com --process web --target-port http")
                 .example(
                         "Expose a TCP port",
-                        "vt routes create --kind tcp_raw --port 5432 --process db --target-port 5432");
+                        "vt routes create --kind tcp_raw --port 5432 --process db --target-port 5432")
+                .example(
+                        "Expose the SSH port of a VM",
+                        "vt routes create --kind tcp_raw --port 2222 --vm build --target-port 22");
         routes.add("update", RouteCommands.Update::new)
                 .example("Send a hostname to another process type", "vt routes update shop.example.com --process api")
                 .example(
@@ -105,6 +109,11 @@ public final class RouteCli implements ResourceProvider {
         hostnameReservations
                 .add("delete", () -> new DeleteCommand(HOSTNAME_RESERVATION))
                 .summary("Release a reserved hostname, so that any org can use it");
+    }
+
+    private static String target(Doc route) {
+        String vmId = route.str("target.vm_id");
+        return (vmId.isEmpty() ? route.str("target.process_type") : vmId) + ":" + route.str("target.port");
     }
 
     /** Returns a route's names: {@code HOST} and {@code HOST:PORT} with any path prefix, or {@code :PORT} and {@code *:PORT}. */

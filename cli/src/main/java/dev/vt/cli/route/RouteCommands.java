@@ -1,6 +1,7 @@
 package dev.vt.cli.route;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.core.Target;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
@@ -23,13 +24,35 @@ final class RouteCommands {
         return nameOrNumber.matches("[0-9]{1,5}") ? Integer.valueOf(nameOrNumber) : nameOrNumber;
     }
 
+    /** Returns the members of a request that set the given parts of the target. */
+    private static Map<String, Object> target(
+            Session session, @Nullable String process, @Nullable String vm, @Nullable String port) {
+        Map<String, Object> target = new LinkedHashMap<>();
+        if (process != null) {
+            target.put("process_type", process);
+        }
+        if (port != null) {
+            target.put("port", port(port));
+        }
+        Map<String, Object> members = new LinkedHashMap<>();
+        if (!target.isEmpty()) {
+            members.put("target", target);
+        }
+        if (vm != null) {
+            members.put(
+                    "target_vm_id",
+                    Target.lookUp(session.api(), "vm", vm, "/v1/vms").str("id"));
+        }
+        return members;
+    }
+
     private static List<Receipt.Next> next(Session session) {
         return List.of(new Receipt.Next(
                 "endpoints",
                 "vt routes endpoints list --env " + session.target().env().str("name")));
     }
 
-    @Command(name = "create", description = "Route a hostname or port to a process")
+    @Command(name = "create", description = "Route a hostname or port to a process or VM")
     @SuppressWarnings("NullAway.Init")
     static final class Create extends VtCommand {
         @Option(
@@ -52,18 +75,20 @@ final class RouteCommands {
                 defaultValue = "443")
         private int port;
 
+        @Option(names = "--process", paramLabel = "TYPE", description = "Process type that receives the traffic")
+        private @Nullable String process;
+
         @Option(
-                names = "--process",
-                paramLabel = "TYPE",
-                required = true,
-                description = "Process type that receives the traffic")
-        private String process;
+                names = "--vm",
+                paramLabel = "VM",
+                description = "Standalone VM that receives the traffic instead of a process (operators only)")
+        private @Nullable String vm;
 
         @Option(
                 names = "--target-port",
                 paramLabel = "PORT",
                 required = true,
-                description = "Name or number of the process's port")
+                description = "Name or number of the process's port, or number of the VM's port")
         private String targetPort;
 
         @Option(
@@ -117,7 +142,10 @@ final class RouteCommands {
             if (pathPrefix != null) {
                 body.put("path_prefix", pathPrefix);
             }
-            body.put("target", Map.of("process_type", process, "port", port(targetPort)));
+            if (process == null && vm == null) {
+                throw usage("specify the target: --process TYPE or --vm VM");
+            }
+            body.putAll(target(session, process, vm, targetPort));
             body.put("proxy_protocol", proxyProtocol);
             body.put("backend_expects_proxy_protocol", expectsProxy);
             body.put("ipv4", ipv4);
@@ -140,7 +168,7 @@ final class RouteCommands {
                     session,
                     wait,
                     new Receipt(
-                            "created route " + where + " -> " + process + ":" + targetPort,
+                            "created route " + where + " -> " + (vm == null ? process : "VM " + vm) + ":" + targetPort,
                             session.target().label(),
                             options.password.addTo(response),
                             session.idempotencyKey(),
@@ -157,7 +185,16 @@ final class RouteCommands {
         @Option(names = "--process", paramLabel = "TYPE", description = "Process type that receives the traffic")
         private @Nullable String process;
 
-        @Option(names = "--target-port", paramLabel = "PORT", description = "Name or number of the process's port")
+        @Option(
+                names = "--vm",
+                paramLabel = "VM",
+                description = "Standalone VM that receives the traffic instead of a process (operators only)")
+        private @Nullable String vm;
+
+        @Option(
+                names = "--target-port",
+                paramLabel = "PORT",
+                description = "Name or number of the process's port, or number of the VM's port")
         private @Nullable String targetPort;
 
         @Option(
@@ -193,15 +230,7 @@ final class RouteCommands {
 
         @Override
         protected int run(Session session) {
-            Map<String, Object> target = new LinkedHashMap<>();
-            put(target, "process_type", process);
-            if (targetPort != null) {
-                target.put("port", port(targetPort));
-            }
-            Map<String, Object> body = new LinkedHashMap<>();
-            if (!target.isEmpty()) {
-                body.put("target", target);
-            }
+            Map<String, Object> body = target(session, process, vm, targetPort);
             put(body, "proxy_protocol", proxyProtocol);
             put(body, "ipv4", ipv4);
             if (expectsProxy) {

@@ -11,6 +11,7 @@ public final class TopCli implements CommandProvider {
         commands.in(HelpGroup.INSPECT)
                 .add("top", TopCommand::new)
                 .example("Watch the instances of an environment", "vt top --env prod --watch")
+                .example("Show the standalone VMs", "vt top --vms")
                 .example("Show all nodes, with six hours of history", "vt top --nodes --window 6h");
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vt top}: prints current usage and a sparkline of CPU history. */
-@Command(name = "top", description = "Show CPU, memory and requests of instances or nodes")
+@Command(name = "top", description = "Show CPU, memory and requests of instances, VMs or nodes")
 final class TopCommand extends VtCommand {
     private static final List<String> WINDOWS = List.of("15m", "1h", "6h");
     private static final Duration REFRESH = Duration.ofSeconds(5);
@@ -20,6 +20,11 @@ final class TopCommand extends VtCommand {
 
     @Option(names = "--nodes", description = "Show all nodes instead of the environment's instances (operators only)")
     private boolean nodes;
+
+    @Option(
+            names = "--vms",
+            description = "Show all standalone VMs instead of the environment's instances (operators only)")
+    private boolean vms;
 
     @Option(
             names = "--window",
@@ -32,6 +37,9 @@ final class TopCommand extends VtCommand {
 
     @Override
     protected int run(Session session) {
+        if (nodes && vms) {
+            throw usage("specify --nodes or --vms, not both");
+        }
         window = WINDOWS.stream()
                 .filter(known -> DurationText.parse(known).equals(DurationText.parse(window)))
                 .findFirst()
@@ -50,9 +58,10 @@ final class TopCommand extends VtCommand {
     }
 
     private List<Doc> fetch(Session session) {
-        List<String> resources = nodes
-                ? session.api().list("/v1/nodes", "listing nodes").stream()
-                        .map(node -> "/v1/nodes/" + node.str("id"))
+        String collection = nodes ? "nodes" : "vms";
+        List<String> resources = nodes || vms
+                ? session.api().list("/v1/" + collection, "listing " + collection).stream()
+                        .map(each -> "/v1/" + collection + "/" + each.str("id"))
                         .toList()
                 : List.of(session.target().envPath());
         return resources.stream()
@@ -70,7 +79,8 @@ final class TopCommand extends VtCommand {
         if (session.globals().isIds()) {
             rows.forEach(row -> session.out().println(row.series().str("id")));
         } else if (rows.isEmpty()) {
-            session.err().println(nodes ? "no nodes" : "no instance has reported usage recently");
+            session.err()
+                    .println(nodes ? "no nodes" : "no " + (vms ? "VM" : "instance") + " has reported usage recently");
         } else {
             Table table = new Table("NAME", "CPU", "MEMORY", "REQ/S", "CPU " + window, "ID");
             rows.forEach(row -> table.row(row.cells()));

@@ -157,7 +157,7 @@ public final class ComputeDomain {
         this.vmOperations = new VmOperations(state);
         this.vmReports = new VmReports(vms, vmOperations, context.system(), peers.role()::executes);
         this.usage = new UsageFeature(
-                fleet.heartbeats, fleet.presence, apps.envs, instances, fleet.nodes, state, context.clock());
+                fleet.heartbeats, fleet.presence, apps.envs, instances, fleet.nodes, vms, state, context.clock());
         this.execRelays = new ExecRelays(links);
         this.commands = new InstanceCommands(execRelays, context.ids());
         this.logs = new LogQueries(links, context.ids());

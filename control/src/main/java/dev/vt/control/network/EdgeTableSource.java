@@ -10,6 +10,7 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
 import dev.vt.control.network.route.HttpOptions;
 import dev.vt.control.network.route.Route;
+import dev.vt.control.network.route.RouteBackends;
 import dev.vt.control.network.route.Routes;
 import dev.vt.control.transport.machineapi.Sources;
 import java.time.Duration;
@@ -32,7 +33,7 @@ record EdgeTableSource(StateReader state, SleepPools sleepPools) implements Sour
 
     /** Leaves out routes whose hostname is not verified yet. */
     private List<EdgeTable.Route> routes(Handle handle) {
-        Map<String, List<Backends.Backend>> backends = Backends.byRoute(handle);
+        Map<String, List<Backends.Backend>> backends = RouteBackends.byRoute(handle);
         Set<String> sleepers = sleepPools.instanceIds(handle);
         Map<String, String> ipv4 = Ipv4Addresses.byEnv(handle);
         RegionBlocks regions = new RegionBlocks(Nodes.all(handle));

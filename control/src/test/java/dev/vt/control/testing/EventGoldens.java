@@ -49,7 +49,9 @@ public final class EventGoldens {
         // Only the schema is checked here, but a type with a second version requires an upcaster.
         schemas.upcast("route.created", 1, old -> old)
                 .upcast("route.created", 2, old -> old)
+                .upcast("route.created", 3, old -> old)
                 .upcast("route.updated", 1, old -> old)
+                .upcast("route.updated", 2, old -> old)
                 .upcast("network.created", 1, old -> old)
                 .upcast("network.updated", 1, old -> old);
         String aggregate = type.substring(0, type.indexOf('.'));

@@ -118,6 +118,7 @@ public final class TestMember implements AutoCloseable {
                                 "firmware_boot",
                                 "guest_setup",
                                 "live_migration",
+                                "snapshot_migration",
                                 "tasks",
                                 "data_disks",
                                 "vm_backups",

@@ -79,7 +79,9 @@ public final class BackendProjection implements Projection {
 
     private static void applyRoute(StoredEvent event, Handle tx) {
         String routeId = event.aggregate().id();
-        if (event.type().equals("route.deleted")) {
+        // A route to a VM has no instances behind it.
+        if (event.type().equals("route.deleted")
+                || event.payload().path("target").hasNonNull("vm_id")) {
             ViewWrites.of(tx).add("DELETE FROM route_targets WHERE route_id = ?", routeId);
             ViewWrites.of(tx).add("DELETE FROM route_backends WHERE route_id = ?", routeId);
             return;

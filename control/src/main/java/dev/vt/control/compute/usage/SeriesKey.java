@@ -8,4 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param instanceId null for the node itself
  */
-record SeriesKey(String nodeId, @Nullable String instanceId) {}
+record SeriesKey(String nodeId, @Nullable String instanceId) {
+    /** A standalone VM has one series on all nodes, so that its history survives a migration. */
+    static SeriesKey ofVm(String vmId) {
+        return new SeriesKey("", vmId);
+    }
+}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.scale.ProcessLoad;
 import dev.vt.control.compute.instance.Instances;
+import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Nodes;
@@ -38,7 +39,7 @@ public final class UsageFeature implements Feature {
     private static final int MAX_SERIES = 20_000;
 
     private final UsageHistory history = new UsageHistory(MAX_SERIES);
-    private final UsageSampler sampler = new UsageSampler(history);
+    private final UsageSampler sampler;
     private final UsageHandlers handlers;
     private final Heartbeats heartbeats;
     private final EdgePresence edges;
@@ -52,9 +53,11 @@ public final class UsageFeature implements Feature {
             Envs envs,
             Instances instances,
             Nodes nodes,
+            Vms vms,
             StateReader state,
             Clock clock) {
-        this.handlers = new UsageHandlers(history, envs, instances, nodes, clock);
+        this.sampler = new UsageSampler(history, () -> state.read(Vms::nodes));
+        this.handlers = new UsageHandlers(history, envs, instances, nodes, vms, clock);
         this.heartbeats = heartbeats;
         this.edges = edges;
         this.clock = clock;

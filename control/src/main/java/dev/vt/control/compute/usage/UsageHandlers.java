@@ -2,6 +2,8 @@ package dev.vt.control.compute.usage;
 
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.compute.instance.Instances;
+import dev.vt.control.compute.vm.Vm;
+import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.Access;
@@ -22,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The HTTP endpoints that return the usage history of an environment's instances and of a node. */
+/** The HTTP endpoints that return the usage history of an environment's instances, of a node and of a VM. */
 final class UsageHandlers {
     record Response(long stepSeconds, List<Series> series) {}
 
@@ -30,7 +32,8 @@ final class UsageHandlers {
 
     enum Kind {
         INSTANCE,
-        NODE
+        NODE,
+        VM
     }
 
     private record Member(String id, String processType, String nodeId) {
@@ -47,13 +50,15 @@ final class UsageHandlers {
     private final Envs envs;
     private final Instances instances;
     private final Nodes nodes;
+    private final Vms vms;
     private final Clock clock;
 
-    UsageHandlers(UsageHistory history, Envs envs, Instances instances, Nodes nodes, Clock clock) {
+    UsageHandlers(UsageHistory history, Envs envs, Instances instances, Nodes nodes, Vms vms, Clock clock) {
         this.history = history;
         this.envs = envs;
         this.instances = instances;
         this.nodes = nodes;
+        this.vms = vms;
         this.clock = clock;
     }
 
@@ -70,6 +75,8 @@ final class UsageHandlers {
                                 "/v1/nodes/{node_id}/metrics",
                                 Access.operator("cluster:read"),
                                 this::ofNode)
+                        .withParameters(Set.of("window")),
+                Endpoint.get("usage_history.vm", "/v1/vms/{vm_id}/metrics", Access.operator("vms:read"), this::ofVm)
                         .withParameters(Set.of("window")));
     }
 
@@ -106,6 +113,16 @@ final class UsageHandlers {
         List<UsagePoint> points = history.points(new SeriesKey(node.id(), null), window, clock.instant());
         return Reply.ok(RecordJson.write(
                 new Response(window.stepSeconds, List.of(new Series(node.id(), node.name(), Kind.NODE, points)))));
+    }
+
+    private Reply ofVm(Call call) {
+        UsageWindow window = window(call);
+        Vm vm = vms.find(call.pathParameter("vm_id"))
+                .filter(found -> !found.definition().isTemplate())
+                .orElseThrow(Refusals::notFound);
+        List<UsagePoint> points = history.points(SeriesKey.ofVm(vm.id()), window, clock.instant());
+        return Reply.ok(RecordJson.write(
+                new Response(window.stepSeconds, List.of(new Series(vm.id(), vm.name(), Kind.VM, points)))));
     }
 
     private static UsageWindow window(Call call) {

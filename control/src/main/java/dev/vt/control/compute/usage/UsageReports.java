@@ -27,6 +27,7 @@ final class UsageReports {
      *
      * @param cpuMillisUsed the total CPU time since boot
      * @param hostCpuMs the same for an instance as its host measures it, which is current in every heartbeat
+     * @param hostMemoryBytes the resident memory of an instance's VMM
      */
     record Machine(
             @Nullable String instanceId,
@@ -34,9 +35,18 @@ final class UsageReports {
             @Nullable Long uptimeMs,
             @Nullable Long cpuMillisUsed,
             @Nullable Long hostCpuMs,
-            @Nullable Long memoryBytes) {
+            @Nullable Long memoryBytes,
+            @Nullable Long hostMemoryBytes) {
         private static final Set<String> PHASES_WITHOUT_GUEST =
                 Set.of("allocated", "preparing", "sleeping", "backoff", "failed", "stopped");
+
+        /** Returns the host's measurements if the guest reports none, as a VM that boots its own kernel does not. */
+        Machine orMeasuredBy(@Nullable Machine host) {
+            return uptimeMs != null || host == null
+                    ? this
+                    : new Machine(
+                            instanceId, phase, host.uptimeMs, hostCpuMs, hostCpuMs, hostMemoryBytes, hostMemoryBytes);
+        }
 
         /** An agent continues to report the last numbers of a guest that has exited. */
         boolean hasGuest() {

@@ -7,15 +7,19 @@ import dev.vt.kernel.Ids;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the latest heartbeats to samples and adds them to the history. Used by one thread. */
 final class UsageSampler {
     private final UsageHistory history;
+    private final Supplier<Map<String, String>> vmNodes;
     /** The counters of the previous round. Machines that are no longer reported drop out with each round. */
     private Map<SeriesKey, Counters> counters = new HashMap<>();
 
-    UsageSampler(UsageHistory history) {
+    /** @param vmNodes returns the node of each standalone VM, which alone may report on it */
+    UsageSampler(UsageHistory history, Supplier<Map<String, String>> vmNodes) {
+        this.vmNodes = vmNodes;
         this.history = history;
     }
 
@@ -35,6 +39,7 @@ final class UsageSampler {
         private final Instant now;
         private final @Nullable RequestRates rates;
         private final Map<SeriesKey, Counters> next = new HashMap<>();
+        private final Map<String, String> homes = vmNodes.get();
 
         Round(Instant now, @Nullable RequestRates rates) {
             this.now = now;
@@ -45,16 +50,27 @@ final class UsageSampler {
             double total = 0;
             for (Machine guest : node.instances()) {
                 String instanceId = guest.instanceId();
-                if (instanceId != null && Ids.isValid("inst", instanceId) && guest.hasGuest()) {
-                    double requests = rates == null ? 0 : rates.of(instanceId);
-                    add(new SeriesKey(nodeId, instanceId), guest, requests);
+                if (instanceId == null || !guest.hasGuest()) {
+                    continue;
+                }
+                SeriesKey reporter = new SeriesKey(nodeId, instanceId);
+                double requests = rates == null ? 0 : rates.of(instanceId);
+                if (Ids.isValid("inst", instanceId)) {
+                    history.add(reporter, now, sample(reporter, guest, requests));
+                    total += requests;
+                } else if (nodeId.equals(homes.get(instanceId))) {
+                    history.add(
+                            SeriesKey.ofVm(instanceId),
+                            now,
+                            sample(reporter, guest.orMeasuredBy(node.host()), requests));
                     total += requests;
                 }
             }
-            add(new SeriesKey(nodeId, null), node.host(), total);
+            SeriesKey own = new SeriesKey(nodeId, null);
+            history.add(own, now, sample(own, node.host(), total));
         }
 
-        private void add(SeriesKey key, @Nullable Machine machine, double requests) {
+        private Sample sample(SeriesKey key, @Nullable Machine machine, double requests) {
             Double cpu = null;
             Double memory = null;
             if (machine != null && track(key, machine) instanceof Counters current && !current.isStale(now)) {
@@ -63,7 +79,7 @@ final class UsageSampler {
                         ? Double.valueOf(bytes.doubleValue())
                         : null;
             }
-            history.add(key, now, new Sample(cpu, memory, rates == null ? null : requests));
+            return new Sample(cpu, memory, rates == null ? null : requests);
         }
 
         private @Nullable Counters track(SeriesKey key, Machine machine) {

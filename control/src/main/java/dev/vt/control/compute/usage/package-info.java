@@ -1,5 +1,5 @@
 /**
- * The recent CPU, memory and request history of instances and nodes.
+ * The recent CPU, memory and request history of instances, standalone VMs and nodes.
  *
  * <pre>
  * node heartbeats: CPU time and memory of the host and of each guest ─┐

@@ -176,6 +176,17 @@ public final class VmOperations {
                 .list());
     }
 
+    /** Returns the newest operation of a VM, if it failed after this time and was not cancelled. */
+    static Optional<View> lastFailed(Handle handle, String vmId, Instant since) {
+        return handle.createQuery("""
+            SELECT * FROM (SELECT * FROM operations WHERE vm_id = :vm ORDER BY last_event_id DESC LIMIT 1) AS newest
+            WHERE status = 'failed' AND reason_code IS DISTINCT FROM 'cancelled' AND updated_at > :time""")
+                .bind("vm", vmId)
+                .bind("time", since.atOffset(ZoneOffset.UTC))
+                .map((row, context) -> View.of(row))
+                .findOne();
+    }
+
     /** Returns the running migrations. */
     public List<View> migrations() {
         return state.read(handle -> handle.createQuery(

@@ -79,6 +79,8 @@ public final class VmPlans {
                                         : foreign(
                                                 each.getKey(),
                                                 each.getValue(),
+                                                snapshots.getOrDefault(
+                                                        each.getKey().id(), List.of()),
                                                 disks(handle, each.getKey().id(), nodeId),
                                                 arch,
                                                 joined.getOrDefault(
@@ -108,7 +110,12 @@ public final class VmPlans {
 
     /** Plans a VM that is on another node: receive its disk if it is migrating here, else delete the local copy. */
     private static PlannedVm foreign(
-            Vm vm, boolean incoming, List<DataDisk> disks, String arch, List<WorkloadSpec.Joined> joined) {
+            Vm vm,
+            boolean incoming,
+            List<String> snapshots,
+            List<DataDisk> disks,
+            String arch,
+            List<WorkloadSpec.Joined> joined) {
         VmOperation operation = vm.operation();
         PlannedVm.Operation receives = incoming && operation != null
                 ? new PlannedVm.Operation(operation.id(), PlannedVm.Operation.Kind.RECEIVE, null, null, null)
@@ -120,7 +127,7 @@ public final class VmPlans {
                 receives == null ? PlannedVm.DesiredState.DELETED : PlannedVm.DesiredState.STOPPED,
                 false,
                 receives == null ? STALE_RUN_GRACE_SECONDS : vm.stopGraceSeconds(),
-                List.of(),
+                receives == null ? List.of() : snapshots,
                 receives,
                 receives != null && (vm.status() == VmStatus.RUNNING || !disks.isEmpty())
                         ? spec(vm, arch, joined, disks)

@@ -82,7 +82,9 @@ public final class VmReports implements Sources.VmIntake {
         VmEvent.OperationEnded how = new VmEvent.OperationEnded(
                 reported.getJobId(),
                 succeeded ? null : reason == null ? "driver_error" : reason.substring(0, Math.min(64, reason.length())),
-                text(reported.getDetail()),
+                succeeded || !reported.getDetail().isEmpty()
+                        ? text(reported.getDetail())
+                        : "see the log of the agent on " + nodeId,
                 Math.max(0, reported.getSizeBytes()),
                 reported.getConsistency().matches("application|crash") ? reported.getConsistency() : null);
         return switch (mutations.run(new Actor("node", nodeId), draft -> {

@@ -50,6 +50,7 @@ public record VmResponse(
         @JsonInclude(ALWAYS) @Nullable String sourceId,
         @JsonInclude(ALWAYS) Vm.@Nullable RestoredFrom restoredFrom,
         @JsonInclude(ALWAYS) @Nullable Operation operation,
+        @JsonInclude(ALWAYS) @Nullable FailedOperation failedOperation,
         VmHaStatus ha,
         VmProtection backup) {
     /** The fields that VMs and templates share. */
@@ -95,6 +96,25 @@ public record VmResponse(
         }
     }
 
+    /** @param nodeId the target of a migration */
+    record FailedOperation(
+            String id,
+            String kind,
+            @Nullable String nodeId,
+            @Nullable String reasonCode,
+            @Nullable String detail,
+            Instant failedAt) {
+        static FailedOperation of(VmOperations.View failed) {
+            return new FailedOperation(
+                    failed.row().id(),
+                    failed.kind(),
+                    failed.nodeId(),
+                    failed.reasonCode(),
+                    failed.detail(),
+                    failed.row().updatedAt());
+        }
+    }
+
     /** A template in the API. */
     public record Template(
             @JsonUnwrapped AggregateRow row,
@@ -120,7 +140,8 @@ public record VmResponse(
             VmViews.KnownStatus known,
             VmHaStatus ha,
             VmProtection backup,
-            GuestAgents.@Nullable State guestAgent) {
+            GuestAgents.@Nullable State guestAgent,
+            @Nullable FailedOperation failed) {
         VmPlacementSettings placement = vm.placement();
         VmLocation place = vm.place();
         VmOperation operation = vm.operation();
@@ -148,6 +169,7 @@ public record VmResponse(
                 vm.definition().sourceId(),
                 vm.restoredFrom(),
                 operation == null ? null : new Operation(operation.id(), operation.kind()),
+                failed,
                 ha,
                 backup);
     }

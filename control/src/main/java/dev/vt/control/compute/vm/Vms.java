@@ -12,6 +12,7 @@ import dev.vt.control.compute.vmdisk.Disks;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.JsonColumns;
 import dev.vt.control.framework.resource.ListQuery;
@@ -20,6 +21,8 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.lease.Fencing;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -96,9 +99,13 @@ public final class Vms {
     }
 
     public ObjectNode show(Handle handle, VmViews views, Vm vm) {
+        VmResponse.FailedOperation failed = VmOperations.lastFailed(
+                        handle, vm.id(), clock.instant().minus(ActiveProblem.FAILURE_SHOWN_FOR))
+                .map(VmResponse.FailedOperation::of)
+                .orElse(null);
         VmViews.KnownStatus status = views.status(vm);
         return RecordJson.write(
-                VmResponse.of(vm, status, views.ha(vm), protection(handle, vm), agents.state(vm, status)));
+                VmResponse.of(vm, status, views.ha(vm), protection(handle, vm), agents.state(vm, status), failed));
     }
 
     /** Returns the problems of VMs that {@code vt cluster status} shows. */
@@ -292,9 +299,24 @@ public final class Vms {
             ORDER BY id\
             """)
                 .bind("node", nodeId)
-                .map((row, context) -> new Member(
-                        row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4), row.getString(5)))
+                .map((row, context) -> member(row))
                 .list();
+    }
+
+    /** Returns those of these VMs that have an address, sorted by id. */
+    public static List<Member> members(Handle handle, List<String> vmIds) {
+        return vmIds.isEmpty()
+                ? List.of()
+                : handle.createQuery("""
+            SELECT id, name, overlay_ipv6, status = 'running', node_id FROM vms
+            WHERE id = ANY(:ids) AND node_id IS NOT NULL AND deleted_at IS NULL ORDER BY id""")
+                        .bindArray("ids", String.class, vmIds)
+                        .map((row, context) -> member(row))
+                        .list();
+    }
+
+    private static Member member(ResultSet row) throws SQLException {
+        return new Member(row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4), row.getString(5));
     }
 
     /** Returns the attached data disks, sorted by slot. */

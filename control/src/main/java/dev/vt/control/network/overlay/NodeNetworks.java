@@ -124,8 +124,11 @@ public final class NodeNetworks implements Sources.Networks {
 
     private NetworkFacts facts(Handle handle, String prefix, String nodeId, List<String> serverHosts) {
         List<Vms.Member> machines = Vms.reachableFrom(handle, nodeId);
+        List<Route> vmRoutes = Routes.toVms(handle);
+        // The host of an edge has no VM of its own, but must find a routed VM that has left its address block.
+        List<Vms.Member> located = machines.isEmpty() ? Vms.members(handle, Routes.vmIds(vmRoutes)) : machines;
         List<Host> nodes =
-                Nodes.all(handle).stream().map(node -> host(node, machines)).toList();
+                Nodes.all(handle).stream().map(node -> host(node, located)).toList();
         List<NetworkFacts.Placed> vms = machines.stream()
                 .map(vm -> new NetworkFacts.Placed(
                         vm.vmId(), VMS.envId(), vm.name(), vm.address(), vm.running(), List.of()))
@@ -159,7 +162,8 @@ public final class NodeNetworks implements Sources.Networks {
                                                 each.ports())),
                                 vms.stream())
                         .toList(),
-                targets(handle, envIds),
+                Stream.concat(targets(handle, envIds).stream(), vmTargets(vmRoutes, machines))
+                        .toList(),
                 allowances,
                 OverlayRelays.all(handle),
                 underlay,
@@ -214,8 +218,21 @@ public final class NodeNetworks implements Sources.Networks {
         return envIds.isEmpty()
                 ? List.of()
                 : Routes.inEnvs(handle, envIds).stream()
+                        .filter(route -> route.definition().target().vmId() == null)
                         .map(NodeNetworks::target)
                         .toList();
+    }
+
+    private static Stream<NetworkFacts.Target> vmTargets(List<Route> routes, List<Vms.Member> machines) {
+        return routes.stream()
+                .map(Route::definition)
+                .flatMap(route -> machines.stream()
+                        .filter(vm -> vm.vmId().equals(route.target().vmId()))
+                        .map(vm -> new NetworkFacts.Target(
+                                VMS.envId(),
+                                vm.name(),
+                                route.target().port(),
+                                route.proxyProtocol().equals("v2"))));
     }
 
     private static NetworkFacts.Target target(Route route) {

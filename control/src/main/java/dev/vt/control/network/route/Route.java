@@ -41,6 +41,7 @@ public record Route(
                             "options text COLLATE \"C\"",
                             "process_type text COLLATE \"C\" NOT NULL",
                             "port integer NOT NULL",
+                            "vm_id text COLLATE \"C\"",
                             "proxy_protocol text COLLATE \"C\" NOT NULL",
                             "backend_expects_proxy_protocol boolean NOT NULL",
                             "proxy_tlvs text COLLATE \"C\" NOT NULL",
@@ -53,7 +54,8 @@ public record Route(
                             "managed_by text COLLATE \"C\" NOT NULL")
                     .indexedBy("challenge")
                     .indexedBy("env_id")
-                    .indexedBy("hostname"),
+                    .indexedBy("hostname")
+                    .indexedBy("vm_id"),
             Route::of,
             RouteResponse.class);
 
@@ -65,7 +67,7 @@ public record Route(
                         row.getString("kind"),
                         row.getString("hostname"),
                         row.getInt("listen_port"),
-                        new Target(row.getString("process_type"), row.getInt("port")),
+                        new Target(row.getString("process_type"), row.getInt("port"), row.getString("vm_id")),
                         row.getString("proxy_protocol"),
                         row.getBoolean("backend_expects_proxy_protocol"),
                         Json.parse(row.getString("proxy_tlvs"))

@@ -1,6 +1,8 @@
 package dev.vt.control.network.route;
 
 import dev.vt.api.edge.EdgeTable;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.OneOf;
 import dev.vt.control.framework.json.Schema.Range;
@@ -35,7 +37,7 @@ public record RouteDefinition(
         @OneOf({TLS, RAW, HTTP}) String kind,
         @Text(min = 3, max = 253) @Nullable String hostname,
         @Range(min = 1, max = 65_535) int listenPort,
-        @Ref("target") Target target,
+        @Ref("process_or_vm") Target target,
         @OneOf({"off", "v2"}) String proxyProtocol,
         boolean backendExpectsProxyProtocol,
         @Ref("tlvs") @Size(max = 4) List<@OneOf({"authority", "unique_id", "route_id", "crc32c"}) String> proxyTlvs,
@@ -120,13 +122,27 @@ public record RouteDefinition(
                 others);
     }
 
-    /** A process type of the route's environment and one of its ports. */
+    /** A port of a process type of the route's environment, or of a standalone VM. */
     public record Target(
             @ShortName String processType,
-            @Range(min = 1, max = 65_535) int port) {
+            @Range(min = 1, max = 65_535) int port,
+
+            @Doc("The standalone VM that receives the traffic; process_type is then vm.") @Schema.Id("vm") @Nullable
+            String vmId) {
+        /** The process type of every VM target. Released clients require that a target has one. */
+        private static final String VM = "vm";
+
+        public Target(String processType, int port) {
+            this(processType, port, null);
+        }
+
+        static Target ofVm(String vmId, int port) {
+            return new Target(VM, port, vmId);
+        }
+
         @Override
         public String toString() {
-            return processType + ":" + port;
+            return Objects.requireNonNullElse(vmId, processType) + ":" + port;
         }
     }
 

@@ -166,7 +166,9 @@ record RouteEndpoint(
             return new RouteEndpoint(addresses, State.SERVING, Reason.MAINTENANCE, backends, shown);
         }
         if (backends == 0 && options.redirectTo().isEmpty()) {
-            return new RouteEndpoint(addresses, State.PENDING, Reason.NO_READY_BACKEND, backends, shown);
+            String vmId = route.definition().target().vmId();
+            String cause = vmId == null ? null : "the VM is not running; see vt vms describe " + vmId;
+            return new RouteEndpoint(addresses, State.PENDING, Reason.NO_READY_BACKEND, backends, shown, cause);
         }
         return new RouteEndpoint(
                 addresses, State.SERVING, wanted && ipv4 == null ? Reason.IPV4_NOT_ENABLED : null, backends, shown);

@@ -22,7 +22,7 @@ sealed interface RouteEvent {
     int SHARED_HOSTNAME_VERSION = 3;
 
     /** @param challenge the value that must appear in the DNS before the route is served; null if it is served immediately */
-    @EventType(value = CREATED, version = 3)
+    @EventType(value = CREATED, version = 4)
     record Created(
             @JsonUnwrapped RouteDefinition definition,
             @Text(min = 8, max = 64) @Nullable String challenge) implements RouteEvent {}
@@ -32,9 +32,9 @@ sealed interface RouteEvent {
     record Verified() implements RouteEvent {}
 
     /** A null component is unchanged. */
-    @EventType(value = UPDATED, version = 2)
+    @EventType(value = UPDATED, version = 3)
     record Updated(
-            @Ref("target") @Nullable Target target,
+            @Ref("process_or_vm") @Nullable Target target,
             @OneOf({"off", "v2"}) @Nullable String proxyProtocol,
             @Nullable Boolean backendExpectsProxyProtocol,
 
@@ -59,6 +59,12 @@ sealed interface RouteEvent {
 
     /** Returns the oldest version that can hold the event, so that it can be written while older servers run. */
     default int version() {
+        if (this instanceof Created created && created.definition().target().vmId() != null) {
+            return 4;
+        }
+        if (this instanceof Updated updated && updated.target() instanceof Target target && target.vmId() != null) {
+            return 3;
+        }
         if (this instanceof Created created && created.definition().http()) {
             return created.definition().options() == null
                             && !created.definition().wildcard()

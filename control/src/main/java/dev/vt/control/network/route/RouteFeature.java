@@ -1,11 +1,12 @@
 package dev.vt.control.network.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
-import dev.vt.control.compute.instance.Backends;
+import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.framework.http.Access;
@@ -18,6 +19,7 @@ import dev.vt.control.framework.http.Signature;
 import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.iam.audit.Audit;
@@ -38,7 +40,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
-import org.jspecify.annotations.Nullable;
 
 /** Serves the route endpoints. Deploys change routes too, so the events and claims are written by {@link RouteWriter}. */
 public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
@@ -53,14 +54,23 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
     private final DesiredReleases desired;
     private final RouteCertificates certificates;
     private final List<OverviewSource> overview;
+    private final VmTargets vmTargets;
+    private final VmRouteCleanup cleanup;
 
     public RouteFeature(
-            ServerContext context, Envs envs, Routes routes, DesiredReleases desired, RouteCertificates certificates) {
+            ServerContext context,
+            Envs envs,
+            Routes routes,
+            Vms vms,
+            DesiredReleases desired,
+            RouteCertificates certificates) {
         super(context, Route.TYPE, RouteEvent.CODEC, new RouteProjection());
         this.envs = envs;
         this.routes = routes;
         this.desired = desired;
         this.certificates = certificates;
+        this.vmTargets = new VmTargets(vms);
+        this.cleanup = new VmRouteCleanup(state, context.system(), routes, envs);
         this.overview = new RouteOverview(context.state(), context.clock()).sources();
     }
 
@@ -70,11 +80,18 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
     }
 
     @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(cleanup);
+    }
+
+    @Override
     public void registerEvents(EventSchemas.Builder schemas) {
         super.registerEvents(schemas);
         schemas.upcast(RouteEvent.CREATED, 1, payload -> payload)
                 .upcast(RouteEvent.CREATED, 2, payload -> payload)
-                .upcast(RouteEvent.UPDATED, 1, payload -> payload);
+                .upcast(RouteEvent.CREATED, 3, payload -> payload)
+                .upcast(RouteEvent.UPDATED, 1, payload -> payload)
+                .upcast(RouteEvent.UPDATED, 2, payload -> payload);
     }
 
     @Override
@@ -88,7 +105,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                         "hostname",
                         "include_deleted"),
                 create(
-                                "Route a hostname or a port to a process",
+                                "Route a hostname or a port to a process or a standalone VM",
                                 PATH,
                                 WRITE,
                                 RouteRequest.Create.class,
@@ -100,6 +117,17 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                                 Signature.Kind.LIST,
                                 null,
                                 RouteEndpoint.Response.class)),
+                Endpoint.list(
+                                "routes.of_vm",
+                                "/v1/vms/{vm_id}/routes",
+                                Access.operator("vms:read"),
+                                Set.of(),
+                                this::listOfVm)
+                        .withSignature(new Signature(
+                                "List the routes to a standalone VM, in all environments",
+                                Signature.Kind.LIST,
+                                null,
+                                RouteResponse.class)),
                 get("Get a route", ITEM, READ),
                 update(
                                 "Change the target or the settings of a route",
@@ -113,6 +141,12 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
 
     private Env env(Call call) {
         return envs.require(call.org(), call.pathParameter("env_id"));
+    }
+
+    private Reply listOfVm(Call call) {
+        String vmId = vmTargets.require(call.pathParameter("vm_id"));
+        return state.read(handle ->
+                all().equal("vm_id", vmId).live().page(call, handle, (row, context) -> Route.TYPE.json(Route.of(row))));
     }
 
     private Reply endpointList(Call call) {
@@ -130,7 +164,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                                         route,
                                         edges,
                                         Edges.of(handle, route.id()),
-                                        Backends.count(handle, route.id()),
+                                        RouteBackends.count(handle, route),
                                         ipv4)
                                 .withCertificate(certificate(handle, route).orElse(null))
                                 .json(route);
@@ -149,6 +183,9 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
 
     private void onCreate(Call call, Draft draft, RouteRequest.Create body) {
         Env env = env(call);
+        if (body.targetVmId() != null) {
+            VmTargets.requireOperator(call);
+        }
         RouteDefinition route = definition(env, body);
         HttpRouteChecks.checkOptions(route);
         if (!call.caller().administers(call.org().orgId())) {
@@ -175,7 +212,10 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         Checks checks = new Checks();
         HttpRouteChecks.check(checks, current.http(), body);
         checks.done();
-        RouteDefinition wanted = body.applyTo(current, changedTarget(env, current.target(), body.target()));
+        if (current.target().vmId() != null || body.targetVmId() != null) {
+            VmTargets.requireOperator(call);
+        }
+        RouteDefinition wanted = body.applyTo(current, changedTarget(env, current.target(), body));
         HttpOptions before = current.optionsOrNone();
         HttpOptions after = wanted.optionsOrNone();
         boolean onlySwitches = body.options() != null && wanted.equals(current.with(before.withSwitchesOf(after)));
@@ -223,7 +263,12 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                 body.normalKind(),
                 hostname == null ? null : normalized(hostname, body.normalKind().equals(RouteDefinition.HTTP)),
                 Objects.requireNonNullElse(body.listenPort(), 443),
-                target(env, body.target().processType(), body.target().port()),
+                body.targetVmId() instanceof String vmId
+                        ? vmTargets.target(vmId, body.target().port())
+                        : target(
+                                env,
+                                Objects.requireNonNull(body.target().processType()),
+                                body.target().port()),
                 /* proxyProtocol= */ "off",
                 /* backendExpectsProxyProtocol= */ false,
                 RouteDefinition.DEFAULT_TLVS,
@@ -247,12 +292,21 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                                         "hostname must be a DNS name of at least two labels; only kind http takes a wildcard, such as *.example.com")));
     }
 
-    private Target changedTarget(Env env, Target current, RouteRequest.@Nullable TargetChange change) {
-        if (change == null) {
-            return current;
+    private Target changedTarget(Env env, Target current, RouteRequest.Update body) {
+        RouteRequest.TargetChange change =
+                Objects.requireNonNullElse(body.target(), new RouteRequest.TargetChange(null, null));
+        new Checks()
+                .that(
+                        change.processType() == null || body.targetVmId() == null,
+                        "/target_vm_id",
+                        "cannot be combined with target.process_type")
+                .done();
+        JsonNode port = change.port();
+        String vmId = body.targetVmId() != null || change.processType() != null ? body.targetVmId() : current.vmId();
+        if (vmId != null) {
+            return vmTargets.target(vmId, port == null ? IntNode.valueOf(current.port()) : port);
         }
         String process = Objects.requireNonNullElse(change.processType(), current.processType());
-        JsonNode port = change.port();
         return port == null ? new Target(process, current.port()) : target(env, process, port);
     }
 
@@ -290,11 +344,13 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                 draft,
                 env,
                 route,
-                ports(env, route.target().processType())
-                        .map(declared -> declared.stream()
-                                .map(ProcessSpec.Port::internal)
-                                .collect(Collectors.toSet()))
-                        .orElse(null),
+                route.target().vmId() != null
+                        ? Set.of(route.target().port())
+                        : ports(env, route.target().processType())
+                                .map(declared -> declared.stream()
+                                        .map(ProcessSpec.Port::internal)
+                                        .collect(Collectors.toSet()))
+                                .orElse(null),
                 new HashMap<>());
     }
 }

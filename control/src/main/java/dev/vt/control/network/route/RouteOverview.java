@@ -1,6 +1,5 @@
 package dev.vt.control.network.route;
 
-import dev.vt.control.compute.instance.Backends;
 import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.framework.http.Access;
@@ -38,7 +37,7 @@ record RouteOverview(StateReader state, Clock clock) {
                 .flatMap(route -> problem(
                         route,
                         RouteEndpoint.of(
-                                route, edges, Edges.of(handle, route.id()), Backends.count(handle, route.id()), null))
+                                route, edges, Edges.of(handle, route.id()), RouteBackends.count(handle, route), null))
                         .stream())
                 .toList();
     }

@@ -37,7 +37,7 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
             )""";
 
     RouteProjection() {
-        super(Route.TYPE, RouteEvent.CODEC, 4);
+        super(Route.TYPE, RouteEvent.CODEC, 5);
     }
 
     @Override
@@ -106,6 +106,7 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
                 .set("options", column(route.options()))
                 .set("process_type", route.target().processType())
                 .set("port", route.target().port())
+                .set("vm_id", route.target().vmId())
                 .set("proxy_protocol", route.proxyProtocol())
                 .set("backend_expects_proxy_protocol", route.backendExpectsProxyProtocol())
                 .set("proxy_tlvs", CanonicalJson.text(Json.toTree(route.proxyTlvs())))
@@ -124,7 +125,9 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
     private static Row changedColumns(Row row, RouteEvent.Updated updated) {
         Target target = updated.target();
         if (target != null) {
-            row.set("process_type", target.processType()).set("port", target.port());
+            row.set("process_type", target.processType())
+                    .set("port", target.port())
+                    .set("vm_id", target.vmId());
         }
         if (updated.proxyTlvs() != null) {
             row.set("proxy_tlvs", CanonicalJson.text(Json.toTree(updated.proxyTlvs())));

@@ -3,6 +3,7 @@ package dev.vt.control.network.route;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.RequestReader;
+import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.AnyOf;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Immutable;
@@ -19,6 +20,8 @@ sealed interface RouteRequest extends RequestReader.Rules {
             "The limit of open connections on each edge. 0 selects the cluster's limit for a route.";
     String TERMINATE_DOC = "Whether deleting the route closes its open connections.";
     String PORT_DOC = "The number or the name of a declared port.";
+    String VM_DOC =
+            "A standalone VM instead of target.process_type. Only operators can route to a VM, and target.port must be a number.";
     String RECREATE = "create another route";
 
     /** Creates a route. */
@@ -28,6 +31,7 @@ sealed interface RouteRequest extends RequestReader.Rules {
             String kind,
 
             NewTarget target,
+            @Doc(VM_DOC) @Schema.Id("vm") @Nullable String targetVmId,
             @Nullable String hostname,
             @Range(min = 1, max = 65_535) @Nullable Integer listenPort,
 
@@ -61,6 +65,10 @@ sealed interface RouteRequest extends RequestReader.Rules {
             boolean raw = RouteDefinition.RAW.equals(kind);
             checks.that(hostname != null || raw, "/hostname", "is required unless kind is tcp_raw")
                     .that(listenPort != null || !raw, "/listen_port", "is required for tcp_raw");
+            checks.that(
+                    (target.processType() == null) != (targetVmId == null),
+                    "/target/process_type",
+                    "is required, unless target_vm_id is given instead");
             HttpRouteChecks.check(checks, normalKind().equals(RouteDefinition.HTTP), this);
         }
     }
@@ -72,6 +80,7 @@ sealed interface RouteRequest extends RequestReader.Rules {
             @Immutable(RECREATE) @Nullable Integer listenPort,
             @Immutable(RECREATE) @Nullable String pathPrefix,
             @Nullable TargetChange target,
+            @Doc(VM_DOC) @Schema.Id("vm") @Nullable String targetVmId,
             @OneOf({"off", "v2"}) @Nullable String proxyProtocol,
             @Nullable Boolean backendExpectsProxyProtocol,
             @OneOf({"off", "also", "required"}) @Nullable String ipv4,
@@ -90,7 +99,8 @@ sealed interface RouteRequest extends RequestReader.Rules {
 
     /** The target of a new route. */
     record NewTarget(
-            String processType,
+            @Nullable String processType,
+
             @Doc(PORT_DOC) @AnyOf({"integer", "string"}) JsonNode port) {}
 
     /** The parts of a target that change. */

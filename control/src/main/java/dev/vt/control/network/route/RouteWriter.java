@@ -270,7 +270,7 @@ final class RouteWriter {
         return new NewEvent(
                 key,
                 RouteEvent.CODEC.type(event),
-                shares ? RouteEvent.SHARED_HOSTNAME_VERSION : event.version(),
+                shares ? Math.max(RouteEvent.SHARED_HOSTNAME_VERSION, event.version()) : event.version(),
                 env.owner(),
                 RouteEvent.CODEC.payload(event),
                 correlationId,

@@ -94,6 +94,22 @@ public final class Routes extends ResourceQueries<Route> {
                 .list();
     }
 
+    /** Returns the undeleted routes to standalone VMs, ordered by id. Runs in the caller's transaction. */
+    public static List<Route> toVms(Handle handle) {
+        return handle.createQuery("SELECT * FROM routes WHERE vm_id IS NOT NULL AND deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> Route.of(row))
+                .list();
+    }
+
+    /** Returns the VMs that these routes target. */
+    public static List<String> vmIds(List<Route> routes) {
+        return routes.stream()
+                .map(route -> route.definition().target().vmId())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+
     /** Returns the routes that edges serve, which excludes those with an unverified hostname, in no particular order. */
     public static List<Route> served(Handle handle) {
         return handle.createQuery("SELECT * FROM routes WHERE deleted_at IS NULL AND challenge IS NULL")

@@ -1,7 +1,8 @@
 /**
  * Routes. A route maps what an edge accepts (a hostname by SNI, HTTP requests for a hostname and path prefix, or a
  * whole
- * port) to a process type in an environment.
+ * port) to a process type in an environment, or to a standalone VM. A route to a VM belongs to an environment like
+ * any other, but only operators create or change it, and it is deleted with the VM (ADR 229).
  *
  * <pre>
  * Absent ──Create──► Live ──Delete──► Gone

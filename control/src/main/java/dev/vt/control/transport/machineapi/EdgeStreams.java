@@ -98,6 +98,7 @@ final class EdgeStreams {
         if (type.startsWith("route.")
                 || type.startsWith("certificate.")
                 || type.startsWith("instance.")
+                || type.startsWith("vm.")
                 || type.startsWith("config.")
                 || type.startsWith("env.ipv4_")
                 || type.equals("node.region_set")

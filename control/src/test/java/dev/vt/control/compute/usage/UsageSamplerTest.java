@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.kernel.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,7 +19,8 @@ class UsageSamplerTest {
     private static final SeriesKey HOST = new SeriesKey("node_a", null);
 
     private final UsageHistory history = new UsageHistory(10);
-    private final UsageSampler sampler = new UsageSampler(history);
+    private final Map<String, String> vmNodes = new HashMap<>();
+    private final UsageSampler sampler = new UsageSampler(history, () -> vmNodes);
     private Instant now = Instant.parse("2030-01-02T03:00:00Z");
 
     private static String guest(String phase, long uptimeMs, long cpuMillisUsed) {
@@ -108,5 +110,19 @@ class UsageSamplerTest {
                 edge(2));
 
         assertThat(last(GUEST)).isEqualTo(new UsagePoint(now, null, 4096L, 2.0));
+    }
+
+    @Test
+    void aVmWithoutInitIsMeasuredByItsOwnNodeOnly() {
+        String report = """
+                {"host": {"uptime_ms": %d}, "instances": [{"instance_id": "vm_1", "phase": "ready", "host_cpu_ms": %d, "host_memory_bytes": 8192}]}""";
+        vmNodes.put("vm_1", "node_a");
+        step(report.formatted(15_000, 1_000));
+        step(report.formatted(25_000, 6_000));
+        assertThat(last(SeriesKey.ofVm("vm_1"))).isEqualTo(new UsagePoint(now, 500L, 8192L, null));
+
+        vmNodes.put("vm_1", "node_b");
+        step(report.formatted(35_000, 9_000));
+        assertThat(last(SeriesKey.ofVm("vm_1")).isEmpty()).isTrue();
     }
 }

@@ -1,5 +1,6 @@
 package dev.vt.control.compute.vm.scheduling;
 
+import dev.vt.api.node.PlannedVm;
 import dev.vt.control.compute.placement.VmPlacements;
 import dev.vt.control.compute.vm.MovableVm;
 import dev.vt.control.compute.vm.PlacementVms;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** Starts migrations, and reports which VMs can move. Users, drains and the rebalancer all move VMs through it. Thread-safe. */
 public final class VmMoves {
     private static final String LIVE_MIGRATION = "live_migration";
+    private static final String OLD_AGENT = "the agent of the VM's node is too old to migrate snapshots";
 
     private final StateReader state;
     private final Vms vms;
@@ -92,7 +94,13 @@ public final class VmMoves {
                         place.nodeId(),
                         vm.definition().isTemplate(),
                         PlacementVms.reservesMemory(vm),
-                        demand(view, targets, vm, place, migratesLive(node, place.driver())),
+                        demand(
+                                view,
+                                targets,
+                                vm,
+                                place,
+                                moveCapabilities(
+                                        vm, migratesLive(node, place.driver()), withSnapshots.contains(vm.id()))),
                         PlacementVms.reserved(vm, place),
                         PlacementVms.target(vm),
                         busy(vm),
@@ -103,12 +111,20 @@ public final class VmMoves {
         return new Survey(view, all);
     }
 
-    /** @param forMove whether the node must be able to receive the VM while it runs */
-    private VmDemand demand(VmPlacements.View view, LiveTargets targets, Vm vm, VmLocation place, boolean forMove) {
+    /** Returns the capabilities that a node needs to receive the VM. */
+    private static List<String> moveCapabilities(Vm vm, boolean live, boolean hasSnapshots) {
         List<String> capabilities = new ArrayList<>(vm.capabilities());
-        if (vm.status() == VmStatus.RUNNING && forMove) {
+        if (vm.status() == VmStatus.RUNNING && live) {
             capabilities.add(LIVE_MIGRATION);
         }
+        if (hasSnapshots) {
+            capabilities.add(PlannedVm.SNAPSHOT_MIGRATION);
+        }
+        return capabilities;
+    }
+
+    private VmDemand demand(
+            VmPlacements.View view, LiveTargets targets, Vm vm, VmLocation place, List<String> capabilities) {
         Map<String, Exclusion> excluded = new HashMap<>();
         if (vm.status() == VmStatus.RUNNING) {
             targets.obstacles(place, vm.nested())
@@ -158,11 +174,8 @@ public final class VmMoves {
                     "a template cannot be migrated",
                     "if it is no longer needed: vt vms templates delete " + name);
         }
-        if (hasSnapshots) {
-            return new MovableVm.Obstacle(
-                    "has_snapshots",
-                    "a VM with snapshots cannot be migrated",
-                    "delete them: vt vms snapshots list " + name);
+        if (hasSnapshots && !offers(node, place.driver(), PlannedVm.SNAPSHOT_MIGRATION)) {
+            return new MovableVm.Obstacle("has_snapshots", OLD_AGENT, upgradeOrDelete(vm));
         }
         return switch (vm.status()) {
             case PAUSED ->
@@ -183,11 +196,19 @@ public final class VmMoves {
         };
     }
 
+    private static String upgradeOrDelete(Vm vm) {
+        return "upgrade the agent, or delete them: vt vms snapshots list " + vm.name();
+    }
+
     private static boolean migratesLive(Node node, String driverName) {
+        return offers(node, driverName, LIVE_MIGRATION);
+    }
+
+    private static boolean offers(Node node, String driverName, String capability) {
         return node.inventory().drivers().stream()
                 .anyMatch(driver -> driver.name().equals(driverName)
                         && driver.capabilities() != null
-                        && driver.capabilities().contains(LIVE_MIGRATION));
+                        && driver.capabilities().contains(capability));
     }
 
     /** Returns the names of the VMs that have the policy. */
@@ -210,7 +231,7 @@ public final class VmMoves {
                             ? view.explain(VmScheduler.wanted(vm, vms.disks(vm.id())))
                             : view.planner()
                                     .without(vm.id(), place.nodeId(), PlacementVms.reserved(vm, place))
-                                    .explain(demand(view, liveTargets(), vm, place, false), Set.of());
+                                    .explain(demand(view, liveTargets(), vm, place, vm.capabilities()), Set.of());
                     Policy policy = view.policies().named(vm.placement().policy());
                     return new Explained(
                             vm, policy, policy.strategyOr(view.planner().strategy()), explanation);
@@ -263,7 +284,7 @@ public final class VmMoves {
                 new Resources(0, PlacementVms.reservesMemory(vm) ? size.memoryBytes() : 0, size.diskBytes()),
                 place.driver(),
                 image.architectures(),
-                vm.capabilities(),
+                moveCapabilities(vm, false, operations.newestSnapshot(vm.id()).isPresent()),
                 nodeId));
         if (found instanceof Placement.Blocked(String reason, String detail)) {
             draft.refuse(Problem.of(
@@ -288,9 +309,12 @@ public final class VmMoves {
     private boolean begin(Draft draft, Vm vm, String operationId, String nodeId) {
         VmState after = Vm.decide(
                 draft, vm.id(), vm.state(), new VmCommand.Begin(VmOperation.migrate(operationId, nodeId), null));
-        if (operations.newestSnapshot(vm.id()).isPresent()) {
-            draft.refuse(Problem.of(ErrorCode.IN_USE, "a VM with snapshots cannot be migrated")
-                    .withHint("delete them: vt vms snapshots list " + vm.name()));
+        if (vm.place() instanceof VmLocation place
+                && operations.newestSnapshot(vm.id()).isPresent()
+                && state.read(handle -> Nodes.find(handle, place.nodeId()))
+                        .filter(node -> offers(node, place.driver(), PlannedVm.SNAPSHOT_MIGRATION))
+                        .isEmpty()) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, OLD_AGENT).withHint(upgradeOrDelete(vm)));
         } else if (operations.isIncoming(vm.id(), nodeId).isPresent()) {
             draft.refuse(
                     Problem.of(ErrorCode.IN_USE, "the target node has not yet freed its previous copy of the VM's disk")

@@ -9,6 +9,7 @@ import com.google.protobuf.ByteString;
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.api.proto.JobStatus;
 import dev.vt.api.proto.TransferPiece;
 import dev.vt.control.compute.vm.state.VmSamples;
 import dev.vt.control.testing.TestNode;
@@ -358,13 +359,33 @@ class VmHandlersTest {
         JsonNode first = awaitStatus(id, "running");
         try (TestNode other = TestNode.on(server, "other-" + NAMES.incrementAndGet())) {
             awaitActive(other);
+            awaitOperation(
+                    operation(server.operator().post("/v1/vms/" + id + "/snapshots", Json.object())), "succeeded");
             String path = "/v1/vms/" + id + "/migrate";
             ObjectNode there = Json.object().put("node_id", other.id());
             ask(id, "stop");
             awaitStatus(id, "stopped");
             node.holdsOperations(true);
             other.holdsOperations(true);
+            String failing = operation(server.operator().post(path, there));
+            other.reportJob(JobStatus.newBuilder()
+                    .setJobId(failing)
+                    .setStatus("failed")
+                    .setReasonCode("pool_low_space")
+                    .setDetail("the pool is full"));
+            awaitOperation(failing, "failed");
+            assertThat(vm(id).at("/failed_operation/detail").asText()).isEqualTo("the pool is full");
+            await(
+                    "the target has cleaned up",
+                    () -> Objects.requireNonNull(other.plan()).vms().isEmpty());
+
             String operation = operation(server.operator().post(path, there));
+
+            assertThat(vm(id).path("failed_operation").isNull()).isTrue();
+            await(
+                    "the target expects the snapshot",
+                    () -> Objects.requireNonNull(other.plan()).vms().stream()
+                            .anyMatch(planned -> planned.snapshots().size() == 1));
 
             // Only the source and target nodes may open the transfer.
             TestStream<TransferPiece, TransferPiece> sends = node.dialTransfer(operation);
