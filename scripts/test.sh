@@ -346,6 +346,12 @@ stage_images_disk() {
   e2e/images.sh up disk
 }
 
+stage_vm_iso() {
+  need_packages images browser iso
+  build_all
+  e2e/vm-iso.sh
+}
+
 stage_cluster_members() {
   build_all
   e2e/three-servers.sh
