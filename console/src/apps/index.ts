@@ -3,14 +3,16 @@ import { ENV_ROUTE } from '../api';
 import type { Area } from '../shell/area';
 import { searchEnvironments, searchVolumes } from './search';
 
+const page = (name: keyof typeof import('./pages')) => lazy(async () => ({ default: (await import('./pages'))[name] }));
+
 export default {
   routes: [
-    { path: '/orgs/:org/apps', page: lazy(() => import('./Apps')) },
-    { path: '/orgs/:org/apps/launch', page: lazy(() => import('./deploy/Launch')) },
-    { path: `${ENV_ROUTE}/*?`, page: lazy(() => import('./env/EnvPages')) },
-    { path: '/orgs/:org/projects', page: lazy(() => import('./Projects')) },
-    { path: '/orgs/:org/volumes', page: lazy(() => import('./storage/Volumes')) },
-    { path: '/orgs/:org/volumes/:volume', page: lazy(() => import('./storage/Volume')) },
+    { path: '/orgs/:org/apps', page: page('Apps') },
+    { path: '/orgs/:org/apps/launch', page: page('Launch') },
+    { path: `${ENV_ROUTE}/*?`, page: page('EnvPages') },
+    { path: '/orgs/:org/projects', page: page('Projects') },
+    { path: '/orgs/:org/volumes', page: page('Volumes') },
+    { path: '/orgs/:org/volumes/:volume', page: page('Volume') },
   ],
   nav: [
     { group: 'Org', label: 'Apps', icon: 'apps', href: '/orgs/:org/apps', grants: 'apps', order: 10 },

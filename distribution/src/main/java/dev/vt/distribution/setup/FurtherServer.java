@@ -43,7 +43,8 @@ final class FurtherServer {
                     "use another machine; or, to give up that cluster: sudo systemctl stop vt-server, and move "
                             + Service.SERVER.configFile() + " and the content of " + dataDir + " away");
         }
-        List<String> warnings = new PortCheck(host).require(Port.ofServer(settings), "");
+        List<String> warnings = new ArrayList<>(new PortCheck(host).require(Port.ofServer(settings), ""));
+if (joined) { warnings.addAll(enrollment.unchangedRegion()); }
         if (!joined) {
             join(tokens.token());
         }

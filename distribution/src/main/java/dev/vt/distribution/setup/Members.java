@@ -30,7 +30,12 @@ final class Members {
      * @param address at which other machines and clients reach this one
      * @param region empty for none
      */
-    record Enrollment(ServerAddress server, String fingerprint, String name, String address, String region) {}
+    record Enrollment(ServerAddress server, String fingerprint, String name, String address, String region) {
+/** Returns the warning for a machine that had already joined, if a region was given. */
+List<String> unchangedRegion() {
+return region.isEmpty() ? List.of() : List.of("this machine had already joined, so its region is unchanged; to set it: vt regions assign " + region + " " + name);
+}
+}
 
     private final Host host;
     private final Enrollment enrollment;

@@ -328,10 +328,7 @@ public final class SetupRole implements RoleCommand {
             return new FurtherServer(host, enrollment).run(this::token);
         }
         List<String> warnings = new ArrayList<>(checkPorts(host));
-        if (!region.isEmpty() && Members.isEnrolled(edge ? Service.EDGE : Service.AGENT)) {
-            warnings.add("this machine had already joined, so its region is unchanged; to set it: vt regions assign "
-                    + region + " " + name());
-        }
+if (Members.isEnrolled(edge ? Service.EDGE : Service.AGENT)) { warnings.addAll(enrollment.unchangedRegion()); }
         DriverChoice choice = driverChoice(host);
         choice.check();
         NodeFacts node = members.startAgent(this::token, choice);
