@@ -102,7 +102,8 @@ final class FirstMachine {
                         fingerprint,
                         hasCertificate ? "vt login " + console : byFingerprint,
                         byFingerprint,
-                        JoinCommand.of(operator.enrollmentToken("node"), "node", grpc.toString(), fingerprint) + (flags.region.isEmpty() ? "" : " --region " + flags.region),
+                        JoinCommand.of(operator.enrollmentToken("node"), "node", grpc.toString(), fingerprint)
+                                + (flags.region.isEmpty() ? "" : " --region " + flags.region),
                         dataDir.resolve("master.key").toString()),
                 warnings);
     }

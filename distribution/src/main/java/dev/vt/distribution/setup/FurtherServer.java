@@ -44,7 +44,9 @@ final class FurtherServer {
                             + Service.SERVER.configFile() + " and the content of " + dataDir + " away");
         }
         List<String> warnings = new ArrayList<>(new PortCheck(host).require(Port.ofServer(settings), ""));
-if (joined) { warnings.addAll(enrollment.unchangedRegion()); }
+        if (joined) {
+            warnings.addAll(enrollment.unchangedRegion());
+        }
         if (!joined) {
             join(tokens.token());
         }
@@ -77,8 +79,8 @@ if (joined) { warnings.addAll(enrollment.unchangedRegion()); }
                     "--ca=" + CA_FILE,
                     "--token-file=" + TOKEN_FILE,
                     "--master-key=" + KEY_FILE,
-                    "--name=" + enrollment.name(),
-                    "--region=" + enrollment.region()));
+                    "--name=" + enrollment.name()));
+            arguments.addAll(enrollment.regionFlag());
             for (String address : List.of("listen", "grpc_listen", "raft_listen", "advertise")) {
                 arguments.add("--" + address.replace('_', '-') + "="
                         + settings.string(address).orElseThrow());

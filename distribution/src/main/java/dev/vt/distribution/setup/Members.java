@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -31,11 +32,19 @@ final class Members {
      * @param region empty for none
      */
     record Enrollment(ServerAddress server, String fingerprint, String name, String address, String region) {
-/** Returns the warning for a machine that had already joined, if a region was given. */
-List<String> unchangedRegion() {
-return region.isEmpty() ? List.of() : List.of("this machine had already joined, so its region is unchanged; to set it: vt regions assign " + region + " " + name);
-}
-}
+        List<String> regionFlag() {
+            return region.isEmpty() ? List.of() : List.of("--region=" + region);
+        }
+
+        /** Returns the warning for a machine that had already joined, if a region was given. */
+        List<String> unchangedRegion() {
+            return region.isEmpty()
+                    ? List.of()
+                    : List.of(
+                            "this machine had already joined, so its region is unchanged; to set it: vt regions assign "
+                                    + region + " " + name);
+        }
+    }
 
     private final Host host;
     private final Enrollment enrollment;
@@ -143,7 +152,7 @@ return region.isEmpty() ? List.of() : List.of("this machine had already joined, 
         Path tokenFile = Path.of("/run", service.unit() + ".token");
         try {
             host.write(tokenFile, tokens.token().getBytes(StandardCharsets.UTF_8), service.user());
-            List<String> arguments = List.of(
+            List<String> arguments = new ArrayList<>(List.of(
                     service.role(),
                     "enroll",
                     "--data-dir=" + dataDir,
@@ -151,8 +160,8 @@ return region.isEmpty() ? List.of() : List.of("this machine had already joined, 
                     "--ca-file=" + enrollment.fingerprint(),
                     "--token-file=" + tokenFile,
                     "--name=" + enrollment.name(),
-                    "--region=" + enrollment.region(),
-                    "--address=" + enrollment.address());
+                    "--address=" + enrollment.address()));
+            arguments.addAll(enrollment.regionFlag());
             Host.Result result = host.runVtAs(service.user(), arguments, "");
             if (!result.ok()) {
                 throw new SetupException(

@@ -328,7 +328,9 @@ public final class SetupRole implements RoleCommand {
             return new FurtherServer(host, enrollment).run(this::token);
         }
         List<String> warnings = new ArrayList<>(checkPorts(host));
-if (Members.isEnrolled(edge ? Service.EDGE : Service.AGENT)) { warnings.addAll(enrollment.unchangedRegion()); }
+        if (Members.isEnrolled(edge ? Service.EDGE : Service.AGENT)) {
+            warnings.addAll(enrollment.unchangedRegion());
+        }
         DriverChoice choice = driverChoice(host);
         choice.check();
         NodeFacts node = members.startAgent(this::token, choice);

@@ -1,6 +1,5 @@
 package dev.vt.control.server.region;
 
-import java.util.ArrayList;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
@@ -31,6 +30,7 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import dev.vt.scheduler.view.GroupView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -82,24 +82,32 @@ public record RegionFeature(
 
     @Override
     public List<OverviewSource> overview() {
-return List.of(OverviewSource.problems("regions", READ, this::problems));
-}
+        return List.of(OverviewSource.problems("regions", READ, this::problems));
+    }
 
-private List<ActiveProblem> problems() {
-RegionFacts facts = facts();
-List<ActiveProblem> problems = new ArrayList<>();
-for (String region : RegionOutages.unreachable(facts.nodes())) {
-problems.add(ActiveProblem.error(RegionOutages.REASON, Subject.inCluster(Subject.Kind.REGION, null, region), "region " + region + " is unreachable",
- "all its nodes fell silent together; its instances are left alone and may still be serving", "vt regions impact " + region));
-}
-if (!facts.names().isEmpty()) {
-for (Node node : facts.nodesIn("")) {
-problems.add(ActiveProblem.warning("node_without_region", Subject.inCluster(Subject.Kind.NODE, node.id(), node.name()), "node " + node.name() + " has no region",
- "other machines have one, and this node receives none of their workloads", "vt regions assign REGION " + node.name()));
-}
-}
-return problems;
-}
+    private List<ActiveProblem> problems() {
+        RegionFacts facts = facts();
+        List<ActiveProblem> problems = new ArrayList<>();
+        for (String region : RegionOutages.unreachable(facts.nodes())) {
+            problems.add(ActiveProblem.error(
+                    RegionOutages.REASON,
+                    Subject.inCluster(Subject.Kind.REGION, null, region),
+                    "region " + region + " is unreachable",
+                    "all its nodes fell silent together; its instances are left alone and may still be serving",
+                    "vt regions impact " + region));
+        }
+        if (!facts.names().isEmpty()) {
+            for (Node node : facts.nodesIn("")) {
+                problems.add(ActiveProblem.warning(
+                        "node_without_region",
+                        Subject.inCluster(Subject.Kind.NODE, node.id(), node.name()),
+                        "node " + node.name() + " has no region",
+                        "other machines have one, and this node receives none of their workloads",
+                        "vt regions assign REGION " + node.name()));
+            }
+        }
+        return problems;
+    }
 
     private RegionFacts facts() {
         List<Edge> edges = fleet.edges.all().stream()

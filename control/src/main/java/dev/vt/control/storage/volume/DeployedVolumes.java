@@ -24,7 +24,7 @@ final class DeployedVolumes {
     private final VolumeWriter writer;
     private final Map<String, Choice.Home> homes = new TreeMap<>();
     private final Map<String, Volume> made = new TreeMap<>();
-    private @Nullable String region;
+    private @Nullable Set<String> regions;
 
     DeployedVolumes(Volumes volumes, Draft draft, Env env, Volumes.Deployed deployed, String appName) {
         this.volumes = volumes;
@@ -37,8 +37,8 @@ final class DeployedVolumes {
     }
 
     /** Overrides the regions of the processes. */
-    void restrict(String only, Set<String> excludedNodes) {
-        region = only;
+    void restrict(Set<String> only, Set<String> excludedNodes) {
+        regions = only;
         writer.exclude(excludedNodes);
     }
 
@@ -107,7 +107,7 @@ final class DeployedVolumes {
                         process.placement().require().stream()
                                 .map(LabelTerm::parse)
                                 .toList())
-                .within(region == null ? volumes.regions().of(env.id(), process) : Set.of(region));
+                .within(regions == null ? volumes.regions().of(env.id(), process) : regions);
     }
 
     private void create(VolumeAction.Create create) {

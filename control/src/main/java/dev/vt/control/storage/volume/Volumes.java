@@ -518,7 +518,7 @@ public final class Volumes {
                 .actions();
         DeployedVolumes added = new DeployedVolumes(
                 this, draft, env, new Deployed(manifest, release.images(), Map.of(), release.id()), appName(env));
-        added.restrict(region, excludedNodes);
+        added.restrict(regions.byDefault().isEmpty() ? Set.of() : Set.of(region), excludedNodes);
         added.apply(
                 actions.stream().filter(VolumeAction.Create.class::isInstance).toList());
     }

@@ -473,18 +473,21 @@ class PlacementTest {
     @Test
     void anUnreachableRegionKeepsItsInstanceAndIsReportedWithItsFallbackCopy() {
         // Fake nodes send no heartbeats.
-JsonNode patient = Json.parse("{\"document\": {\"detection\": {\"suspect_after_seconds\": 600, \"offline_after_seconds\": 1200}}}");
-assertThat(shop.client().ifMatch(0).put("/v1/cluster/config", patient).status()).isEqualTo(200);
-FakeNode fra = join(4096);
+        JsonNode patient = Json.parse(
+                "{\"document\": {\"detection\": {\"suspect_after_seconds\": 600, \"offline_after_seconds\": 1200}}}");
+        assertThat(shop.client().ifMatch(0).put("/v1/cluster/config", patient).status())
+                .isEqualTo(200);
+        FakeNode fra = join(4096);
         FakeNode iad = join(4096);
-        String manifest = "schema_version = \"v1\"\n[processes.web]\nresources.memory = \"64Mi\"\nregions = { iad = 1 }\nfallback = [\"fra\"]\n";
+        String manifest =
+                "schema_version = \"v1\"\n[processes.web]\nresources.memory = \"64Mi\"\nregions = { iad = 1 }\nfallback = [\"fra\"]\n";
         shop.confirmNone();
         assertThat(shop.deploy(shop.released("v1", manifest)).toString()).contains("the cluster has no regions");
         assertThat(assign("fra", "node-9").code()).isEqualTo("not_found");
         assertThat(assign("Fra", "node-1").code()).isEqualTo("invalid_argument");
         assign("fra", "node-1");
         assertThat(shop.client().get("/v1/problems").toString()).contains("vt regions assign REGION node-2");
-assign("iad", iad.id());
+        assign("iad", iad.id());
         String deploy = shop.deployed("v1", manifest);
         until("the deploy", () -> deployStatus(deploy).equals("succeeded"));
         var original = iad.plan().keySet();
@@ -505,7 +508,7 @@ assign("iad", iad.id());
         assertThat(regions.at("/displaced/0").toString()).contains("shop/prod", "\"ready\":1");
         assertThat(shop.client().get("/v1/cluster").json().path("conditions").findValuesAsText("code"))
                 .contains("region_unreachable");
-assertThat(shop.client().get("/v1/problems").toString()).contains("region iad is unreachable");
+        assertThat(shop.client().get("/v1/problems").toString()).contains("region iad is unreachable");
 
         iad.become("active", "online");
         until("the drain", () -> fra.plan().isEmpty());
