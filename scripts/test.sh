@@ -202,6 +202,11 @@ stage_postgres_upgrades() {
   e2e/postgres.sh up create store attach upgrade major_upgrade import full_disk drill launch
 }
 
+stage_region_data() {
+  prepare_postgres
+  e2e/region-data.sh up assign volume
+}
+
 stage_postgres_standby() {
   prepare_postgres
   e2e/postgres-standby.sh up create writer switchover resize console no_alerts restore forced remove
