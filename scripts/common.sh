@@ -36,6 +36,7 @@ need_packages() {
       routes) wanted+=(mmdebstrap unbound python3-grpcio) ;;
       portable) wanted+=(mmdebstrap debian-archive-keyring qemu-user python3-yaml) ;;
       monitoring) wanted+=(prometheus python3) ;;
+      regions) wanted+=(vde-switch vde-wirefilter python3) ;;
       rival) wanted+=(etcd-server wrk) ;;
       http-rival) wanted+=(nginx caddy nghttp2-client python3) ;;
       test) wanted+=(clang libclang-rt-dev syslinux mtools skopeo umoci buildah docker-registry apache2-utils haproxy nginx libnginx-mod-stream gnutls-bin nodejs chromium squashfs-tools socat python3 wireguard-tools iputils-ping iptables xfsprogs runc genisoimage pebble) ;;

@@ -394,6 +394,12 @@ stage_s3() {
   e2e/run.sh up secrets volume s3
 }
 
+stage_regions() {
+  need_packages regions
+  build_all
+  e2e/regions.sh
+}
+
 stage_autoscale() {
   need_packages browser
   build_all
