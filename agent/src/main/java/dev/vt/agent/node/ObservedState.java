@@ -24,6 +24,7 @@ import dev.vt.kernel.GuestCpus;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.lan.HostLinks;
 import dev.vt.runtime.DriverFacts;
+import dev.vt.runtime.VmStats;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +55,8 @@ record ObservedState(
 
     ObjectNode json(Inventory inventory, List<DriverFacts> drivers) {
         ObjectNode json = Json.object();
-        addInstances(json.putArray("instances"));
+        addGuests(json.putArray("instances"), instances.views(), instances::stats);
+        addGuests(json.putArray("vms"), vms.views(), vms::stats);
         HostUsage.read().ifPresent(host -> json.set("host", Json.toTree(host)));
         json.set("disk", Json.toTree(disk()));
         json.set(GuestSetup.OBSERVED_AGENTS, vms.guestAgents());
@@ -137,16 +140,16 @@ record ObservedState(
         return problems;
     }
 
-    private void addInstances(ArrayNode array) {
-        for (Instances.View view : instances.views()) {
+    private static void addGuests(
+            ArrayNode array, List<Instances.View> views, Function<String, Optional<VmStats>> measure) {
+        for (Instances.View view : views) {
             ObjectNode instance = array.addObject();
             instance.put("instance_id", view.instanceId());
             instance.put("phase", view.phase().name().toLowerCase(Locale.ROOT));
             instance.put("boot_id", view.bootId());
             instance.put("spec_hash", view.specHash());
             view.sleep().ifPresent(sleep -> instance.set("sleep", Json.toTree(sleep)));
-            instances
-                    .stats(view.instanceId())
+            measure.apply(view.instanceId())
                     .ifPresent(stats -> instance.put("host_cpu_ms", stats.cpuMicros() / 1000)
                             .put("host_memory_bytes", stats.residentBytes()));
             view.metrics()

@@ -12,6 +12,7 @@ import dev.vt.agent.vmbackup.DiskArchive;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.kernel.Json;
+import dev.vt.runtime.VmStats;
 import dev.vt.runtime.channel.GuestChannel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -148,6 +149,11 @@ public final class Vms {
     /** Returns the current run of each VM that has one. */
     public List<Instances.View> views() {
         return runs.views();
+    }
+
+    /** Returns the CPU time and memory of a running VM, as its host measures them. */
+    public Optional<VmStats> stats(String vmId) {
+        return runs.stats(vmId);
     }
 
     /** Returns the state of the guest agent of each VM that boots by firmware, for heartbeats. */

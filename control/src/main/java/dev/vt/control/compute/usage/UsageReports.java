@@ -20,10 +20,13 @@ final class UsageReports {
             @Nullable Machine host,
 
             @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.SKIP)
-            List<Machine> instances) {}
+            List<Machine> instances,
+
+            @JsonSetter(nulls = Nulls.AS_EMPTY, contentNulls = Nulls.SKIP)
+            List<Machine> vms) {}
 
     /**
-     * A host or the guest of an instance.
+     * A host or the guest of an instance or standalone VM.
      *
      * @param cpuMillisUsed the total CPU time since boot
      * @param hostCpuMs the same for an instance as its host measures it, which is current in every heartbeat

@@ -49,25 +49,27 @@ final class UsageSampler {
         void addNode(String nodeId, UsageReports.Node node) {
             double total = 0;
             for (Machine guest : node.instances()) {
-                String instanceId = guest.instanceId();
-                if (instanceId == null || !guest.hasGuest()) {
-                    continue;
+                if (guest.instanceId() instanceof String id && Ids.isValid("inst", id) && guest.hasGuest()) {
+                    SeriesKey key = new SeriesKey(nodeId, id);
+                    history.add(key, now, sample(key, guest, requestsTo(id)));
+                    total += requestsTo(id);
                 }
-                SeriesKey reporter = new SeriesKey(nodeId, instanceId);
-                double requests = rates == null ? 0 : rates.of(instanceId);
-                if (Ids.isValid("inst", instanceId)) {
-                    history.add(reporter, now, sample(reporter, guest, requests));
-                    total += requests;
-                } else if (nodeId.equals(homes.get(instanceId))) {
+            }
+            for (Machine vm : node.vms()) {
+                if (vm.instanceId() instanceof String id && nodeId.equals(homes.get(id)) && vm.hasGuest()) {
                     history.add(
-                            SeriesKey.ofVm(instanceId),
+                            SeriesKey.ofVm(id),
                             now,
-                            sample(reporter, guest.orMeasuredBy(node.host()), requests));
-                    total += requests;
+                            sample(new SeriesKey(nodeId, id), vm.orMeasuredBy(node.host()), requestsTo(id)));
+                    total += requestsTo(id);
                 }
             }
             SeriesKey own = new SeriesKey(nodeId, null);
             history.add(own, now, sample(own, node.host(), total));
+        }
+
+        private double requestsTo(String id) {
+            return rates == null ? 0 : rates.of(id);
         }
 
         private Sample sample(SeriesKey key, @Nullable Machine machine, double requests) {

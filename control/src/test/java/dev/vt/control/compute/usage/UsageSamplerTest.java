@@ -115,7 +115,7 @@ class UsageSamplerTest {
     @Test
     void aVmWithoutInitIsMeasuredByItsOwnNodeOnly() {
         String report = """
-                {"host": {"uptime_ms": %d}, "instances": [{"instance_id": "vm_1", "phase": "ready", "host_cpu_ms": %d, "host_memory_bytes": 8192}]}""";
+                {"host": {"uptime_ms": %d}, "vms": [{"instance_id": "vm_1", "phase": "ready", "host_cpu_ms": %d, "host_memory_bytes": 8192}]}""";
         vmNodes.put("vm_1", "node_a");
         step(report.formatted(15_000, 1_000));
         step(report.formatted(25_000, 6_000));
