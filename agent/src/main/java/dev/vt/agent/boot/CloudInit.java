@@ -45,11 +45,12 @@ final class CloudInit {
 
     /** cloud-init applies user data once per instance id, so each revision gets its own. */
     private static ObjectNode identity(WorkloadSpec spec) {
-        int revision = GuestSetup.of(spec).userDataRevision();
+        WorkloadSpec.Boot boot = spec.boot();
+        GuestSetup guest = boot == null ? null : boot.guest();
+        int revision = guest == null ? 0 : guest.userDataRevision();
         String instanceId = revision == 0 ? spec.instanceId() : spec.instanceId() + "-" + revision;
         ObjectNode out =
                 Json.object().put("instance-id", instanceId).put("local-hostname", GuestConfigs.hostname(spec));
-        WorkloadSpec.Boot boot = spec.boot();
         if (boot != null && !boot.sshKeys().isEmpty()) {
             boot.sshKeys().forEach(out.putArray("public-keys")::add);
         }

@@ -76,6 +76,20 @@ class CloudInitTest {
                 """));
     }
 
+    @Test
+    void eachRevisionOfUserDataIsANewInstance() throws Exception {
+        ObjectNode vm = (ObjectNode) Json.toTree(Objects.requireNonNull(
+                Workloads.of("vm_1").firmware("uefi").vm("own", 1).spec()));
+        vm.withObject("/boot/guest").put("user_data_id", "udata_1").put("user_data_revision", 2);
+        Map<String, byte[]> files = CloudInit.files(
+                Json.MAPPER.treeToValue(vm, WorkloadSpec.class),
+                List.of(),
+                "#!/bin/sh\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(Json.parse(text(files, "meta-data")).path("instance-id").asText())
+                .isEqualTo("vm_1-2");
+        assertThat(text(files, "user-data")).isEqualTo("#!/bin/sh\n");
+    }
+
     private static String text(Map<String, byte[]> files, String name) {
         return new String(Objects.requireNonNull(files.get(name)), StandardCharsets.UTF_8);
     }

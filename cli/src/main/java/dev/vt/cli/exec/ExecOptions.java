@@ -42,6 +42,11 @@ public final class ExecOptions {
             description = "Reason to record in the audit log; required in protected environments")
     private @Nullable String reason;
 
+    /** Returns whether the user gave any of these flags. */
+    public boolean areGiven() {
+        return tty || noTty || !vars.isEmpty() || reason != null;
+    }
+
     /** Sets the reason for the audit log, unless the user gave one. */
     public ExecOptions withDefaultReason(String text) {
         reason = requireNonNullElse(reason, text);

@@ -58,8 +58,8 @@ final class VmConsoleCommand extends VtCommand {
 
     /** The page signs the user in and requests the session, so the URL holds no credential. */
     private int openInBrowser(Session session) {
-        if (!command.isEmpty()) {
-            throw usage("--graphical cannot run a command");
+        if (!command.isEmpty() || options.areGiven()) {
+            throw usage("--graphical cannot be combined with a command, --tty, --no-tty, --var or --reason");
         }
         Doc vm = DescribeCommand.find(session, VmCli.VM, id);
         if (vm.get("image").get("firmware").isNull()) {

@@ -29,6 +29,8 @@ final class GuestAgentClient implements GuestAgent {
     /** Resets the agent's parser, and precedes its answer to a synchronization. It cannot occur in UTF-8. */
     private static final int DELIMITER = 0xff;
 
+    private static final Duration LINGER = Duration.ofMillis(200);
+
     /** Reports whether the guest has opened the port. */
     interface Port {
         boolean isOpen() throws IOException;
@@ -84,7 +86,7 @@ final class GuestAgentClient implements GuestAgent {
         }
     }
 
-    private JsonNode exchange(String command, boolean answers) throws IOException {
+    private JsonNode exchange(String command, boolean answers) throws IOException, InterruptedException {
         try (UnixChannel line = UnixChannel.connect(socket)) {
             Answers input = new Answers(line.input());
             int id = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
@@ -97,6 +99,8 @@ final class GuestAgentClient implements GuestAgent {
             }
             send(line, Json.object().put("execute", command));
             if (!answers) {
+                // QEMU may discard what it has not read when the connection closes.
+                Thread.sleep(LINGER);
                 return Json.object();
             }
             JsonNode answer = input.next();
