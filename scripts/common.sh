@@ -27,6 +27,7 @@ need_packages() {
       grpc) wanted+=(python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev) ;;
       images) wanted+=(mmdebstrap umoci skopeo postgresql fdisk) ;;
       iso) wanted+=(mtools binutils isolinux syslinux-common xorriso openssh-client) ;;
+      lan) wanted+=(dnsmasq-base openssh-client genisoimage mtools) ;;
       lint) wanted+=(shellcheck mypy pyflakes3 python3-typeshed python3-jinja2 python3-dnspython ansible-lint php-codesniffer php-xml) ;;
       python) wanted+=(python3 python3-pytest python3-jinja2 python3-pymysql php-cli) ;;
       sitehost) wanted+=(mmdebstrap systemd-container apt-utils debian-archive-keyring zip unzip procps ansible-core openssh-client python3-dnspython) ;;

@@ -345,6 +345,12 @@ stage_images_database() {
   e2e/images.sh up database agent_killed backup restore move adopt
 }
 
+stage_vm_import() {
+  need_packages images browser lan
+  build_all
+  e2e/vm-import.sh
+}
+
 stage_images_disk() {
   need_packages images
   build_all
