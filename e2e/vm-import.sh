@@ -61,7 +61,7 @@ step_formats() {
   show 0 vms export small --file "$files/stopped.qcow2" --compress
   qemu-img compare -q "$files/small.raw" "$files/stopped.qcow2"
   expect_within 10 no_drafts
-  expect_exit 0 operator audit list --cluster --json
+  expect_exit 0 operator audit query --cluster --json
   expect_text "$work/out" disk_imports.create
   expect_text "$work/out" disk_exports.download
 }
