@@ -107,6 +107,11 @@ public record BootResources(
             throw new BootException("driver_start_failed", "spec_invalid", null);
         }
 
+        /** Returns whether the persistent disk exists, so that its image is not needed. */
+        default boolean exists(String instanceId) {
+            return false;
+        }
+
         /** Returns a persistent boot disk that starts as zeros. */
         default Path blank(String instanceId, long bytes) throws InterruptedException {
             throw new BootException("driver_start_failed", "spec_invalid", null);

@@ -76,8 +76,9 @@ public final class VmProvisioner {
     /** Prepares a VM that boots its own disk or an ISO. */
     VmSpec withFirmware() throws InterruptedException, SecretsUnavailableException {
         String id = spec.instanceId();
-        RootFilesystem image =
-                spec.image().hasNoContent() ? null : host.images().rootfs(id, spec.orgId(), spec.image());
+        RootFilesystem image = spec.image().hasNoContent() || host.scratch().exists(id)
+                ? null
+                : host.images().rootfs(id, spec.orgId(), spec.image());
         Path iso = iso();
         byte[] userData = userData();
         takeMemory();

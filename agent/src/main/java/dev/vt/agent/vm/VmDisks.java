@@ -98,6 +98,11 @@ public final class VmDisks implements BootResources.Scratch {
     }
 
     @Override
+    public boolean exists(String vmId) {
+        return pool.device(vmId).isPresent();
+    }
+
+    @Override
     public Path blank(String vmId, long bytes) throws InterruptedException {
         return device(vmId, bytes, disk -> {});
     }

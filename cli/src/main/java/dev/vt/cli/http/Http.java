@@ -2,7 +2,7 @@ package dev.vt.cli.http;
 
 import dev.vt.cli.shell.Interrupts;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -176,13 +176,13 @@ public final class Http {
         } else if (!"GET".equals(request.method())) {
             head.append("Content-Length: 0\r\n");
         }
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        all.writeBytes(head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
+        // A small request leaves in one write, and a large body is not copied.
+        OutputStream all = new BufferedOutputStream(out, 16 * 1024);
+        all.write(head.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1));
         if (body != null) {
-            all.writeBytes(body);
+            all.write(body);
         }
-        out.write(all.toByteArray());
-        out.flush();
+        all.flush();
     }
 
     private static Response read(Socket socket, String method, Runnable closed) throws IOException {

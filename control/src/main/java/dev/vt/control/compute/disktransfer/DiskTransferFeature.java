@@ -39,6 +39,7 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -276,14 +277,9 @@ public final class DiskTransferFeature implements Feature {
                         Problem.of(ErrorCode.INVALID_STATE, "this import downloads its file from a URL")));
         long offset = call.number("offset", 0, 0, file.size());
         long zeros = call.number("zeros", 0, 0, file.size());
-        byte[] bytes = call.bodyBytes();
-        if (offset + zeros + bytes.length > file.size()) {
-            throw new ProblemException(Problem.of(ErrorCode.INVALID_ARGUMENT, "the part ends beyond size_bytes"));
-        }
         try {
-            file.add(offset, zeros, bytes, PART_TIMEOUT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            call.writeBodyTo(file.part(offset, zeros, PART_TIMEOUT));
+        } catch (InterruptedIOException e) {
             throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the server is stopping"));
         }
         return ok(job.view());

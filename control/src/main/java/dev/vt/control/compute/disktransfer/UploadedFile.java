@@ -1,9 +1,13 @@
 package dev.vt.control.compute.disktransfer;
 
 import dev.vt.control.compute.disktransfer.TransferFailure.Reason;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -11,11 +15,14 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** The parts of an upload as a stream, with at most three in memory. Request threads add parts, and one thread reads. */
+/**
+ * The parts of an upload as a stream. It buffers little, because whole parts would survive young collections and grow the
+ * heap to its limit. Request threads add parts, and one thread reads.
+ */
 final class UploadedFile extends InputStream {
     static final int MAX_PART_BYTES = 8 << 20;
 
-    private static final int MAX_WAITING = 2;
+    private static final int MAX_WAITING_BYTES = 256 << 10;
 
     private record Part(long zeros, byte[] bytes) {
         long length() {
@@ -26,6 +33,7 @@ final class UploadedFile extends InputStream {
     private final long size;
     private final Duration idleTimeout;
     private final Deque<Part> waiting = new ArrayDeque<>();
+    private long waitingBytes;
     private long received;
     private boolean closed;
 
@@ -48,34 +56,58 @@ final class UploadedFile extends InputStream {
     }
 
     /**
-     * Appends zeros and then bytes, which must fit into the file. Does nothing if the offset is not {@link #received},
-     * so that a part can be repeated, or if the reader is still behind after the timeout.
+     * Appends zeros at an offset, and returns the stream for the bytes that follow them. Anything that does not continue
+     * at {@link #received} is discarded, so a part can be repeated. So is the rest of the part if the reader is still
+     * behind after the timeout.
+     *
+     * @throws ProblemException {@code invalid_argument}, also from the stream, if the part ends beyond the file
      */
-    synchronized void add(long offset, long zeros, byte[] bytes, Duration timeout) throws InterruptedException {
-        Part part = new Part(zeros, bytes);
-        await(() -> waiting.size() < MAX_WAITING || offset != received, timeout);
-        if (!closed && offset == received && waiting.size() < MAX_WAITING && part.length() > 0) {
+    OutputStream part(long offset, long zeros, Duration timeout) throws InterruptedIOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        add(offset, new Part(zeros, new byte[0]), deadline);
+        return new OutputStream() {
+            private long at = offset + zeros;
+
+            @Override
+            public void write(int value) throws InterruptedIOException {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int length) throws InterruptedIOException {
+                add(at, new Part(0, Arrays.copyOfRange(bytes, from, from + length)), deadline);
+                at += length;
+            }
+        };
+    }
+
+    private synchronized void add(long offset, Part part, long deadline) throws InterruptedIOException {
+        if (offset + part.length() > size) {
+            throw new ProblemException(Problem.of(ErrorCode.INVALID_ARGUMENT, "the part ends beyond size_bytes"));
+        }
+        await(() -> waitingBytes < MAX_WAITING_BYTES || offset != received, deadline);
+        if (!closed && offset == received && waitingBytes < MAX_WAITING_BYTES && part.length() > 0) {
             waiting.add(part);
+            waitingBytes += part.length();
             received += part.length();
             notifyAll();
         }
     }
 
-    private synchronized void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!closed && !condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+    private synchronized void await(BooleanSupplier condition, long deadline) throws InterruptedIOException {
+        try {
+            while (!closed && !condition.getAsBoolean() && deadline - System.nanoTime() > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
         }
     }
 
     /** Returns false at the end of the file. */
     private synchronized boolean advance() throws IOException {
-        try {
-            await(() -> !waiting.isEmpty() || received == size, idleTimeout);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the import was cancelled");
-        }
+        await(() -> !waiting.isEmpty() || received == size, System.nanoTime() + idleTimeout.toNanos());
         if (closed) {
             throw new IOException("the import has ended");
         }
@@ -87,6 +119,7 @@ final class UploadedFile extends InputStream {
                     Reason.ABANDONED, "the upload stopped after " + received + " bytes", "start the import again");
         }
         current = waiting.remove();
+        waitingBytes -= current.length();
         position = 0;
         notifyAll();
         return true;

@@ -4,13 +4,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,7 @@ public final class Call {
     private final Map<String, String> headers;
     private final String remoteAddress;
     private final HttpLimits limits;
-    private final Supplier<byte[]> bodySource;
+    private final RequestBody bodySource;
     private byte @Nullable [] body;
 
     /**
@@ -42,7 +44,7 @@ public final class Call {
             Map<String, String> headers,
             String remoteAddress,
             HttpLimits limits,
-            Supplier<byte[]> bodySource) {
+            RequestBody bodySource) {
         this.endpoint = endpoint;
         this.requestId = requestId;
         this.caller = caller;
@@ -185,6 +187,15 @@ public final class Call {
             body = read;
         }
         return read;
+    }
+
+    /** Streams the body, instead of {@link #bodyBytes}. The request's timeout includes the time that writing blocks. */
+    public void writeBodyTo(OutputStream out) {
+        try {
+            bodySource.writeTo(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public Optional<String> idempotencyKey() {

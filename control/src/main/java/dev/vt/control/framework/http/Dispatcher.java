@@ -4,7 +4,9 @@ import dev.vt.kernel.DiskUsage;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.http.HttpResponse;
 import java.time.Clock;
 import java.time.Duration;
@@ -53,7 +55,7 @@ public final class Dispatcher implements AutoCloseable {
             Map<String, List<String>> query,
             Map<String, String> headers,
             String remoteAddress,
-            Supplier<byte[]> body) {
+            RequestBody body) {
         String target() {
             return rawQuery.isEmpty() ? path : path + "?" + rawQuery;
         }
@@ -123,7 +125,7 @@ public final class Dispatcher implements AutoCloseable {
 
     private Outcome checkAndRun(Request request, BiConsumer<String, String> answerHeaders) throws InterruptedException {
         Endpoint endpoint = request.endpoint();
-        Supplier<byte[]> body = once(request.body());
+        RequestBody body = once(request.body());
         refuseIfDepartedOrDiverged(endpoint);
         if (endpoint.executor() == Endpoint.Executor.LEADER && !role.executes()) {
             Optional<Outcome> forwarded = forwardToLeader(request, body);
@@ -223,7 +225,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** Forwards the request to the leader. Returns empty if this server has become the leader in the meantime. */
-    private Optional<Outcome> forwardToLeader(Request request, Supplier<byte[]> body) throws InterruptedException {
+    private Optional<Outcome> forwardToLeader(Request request, RequestBody body) throws InterruptedException {
         return forwarder
                 .send(request.endpoint().method(), request.target(), request.headers(), request.requestId(), body.get())
                 .map(Outcome.Forwarded::new);
@@ -254,13 +256,25 @@ public final class Dispatcher implements AutoCloseable {
      * Caches the body, which can be read only once but is needed twice if this server becomes the leader while
      * forwarding. Not thread-safe.
      */
-    private static Supplier<byte[]> once(Supplier<byte[]> read) {
+    private static RequestBody once(RequestBody read) {
         List<byte[]> kept = new ArrayList<>(1);
-        return () -> {
-            if (kept.isEmpty()) {
-                kept.add(read.get());
+        return new RequestBody() {
+            @Override
+            public byte[] get() {
+                if (kept.isEmpty()) {
+                    kept.add(read.get());
+                }
+                return kept.getFirst();
             }
-            return kept.getFirst();
+
+            @Override
+            public void writeTo(OutputStream out) throws IOException {
+                if (kept.isEmpty()) {
+                    read.writeTo(out);
+                } else {
+                    out.write(kept.getFirst());
+                }
+            }
         };
     }
 

@@ -23,6 +23,7 @@ import io.helidon.webserver.http1.Http1Config;
 import io.helidon.webserver.http1.Http1ConnectionListener;
 import io.helidon.webserver.websocket.WsRouting;
 import io.helidon.websocket.WsListener;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -60,6 +61,7 @@ public final class HttpServer implements AutoCloseable {
     private static final String PERMISSIONS = "camera=(), microphone=(), geolocation=(), payment=(), usb=()";
 
     private static final String BINARY = "application/octet-stream";
+    private static final int BODY_BUFFER = 16 << 10;
     private static final int DOWNLOAD_BUFFER = 64 << 10;
 
     /** How much of an oversized body is read and discarded, so that the client still receives the error response. */
@@ -339,7 +341,19 @@ public final class HttpServer implements AutoCloseable {
                 query(request),
                 headers,
                 request.remotePeer().host(),
-                () -> readBody(request, endpoint, headers));
+                new RequestBody() {
+                    @Override
+                    public byte[] get() {
+                        ByteArrayOutputStream body = new ByteArrayOutputStream();
+                        writeTo(body);
+                        return body.toByteArray();
+                    }
+
+                    @Override
+                    public void writeTo(OutputStream out) {
+                        copyBody(request, endpoint, headers, out);
+                    }
+                });
         switch (dispatcher.dispatch(dispatched, response::header)) {
             case Dispatcher.Outcome.Replied(Reply reply, Gate.AccessRequest accessRequest) -> {
                 served.stream = reply instanceof Reply.Stream;
@@ -407,9 +421,9 @@ public final class HttpServer implements AutoCloseable {
         return out;
     }
 
-    private byte[] readBody(ServerRequest request, Endpoint endpoint, Map<String, String> headers) {
+    private void copyBody(ServerRequest request, Endpoint endpoint, Map<String, String> headers, OutputStream out) {
         if (!request.content().hasEntity()) {
-            return new byte[0];
+            return;
         }
         String type =
                 headers.getOrDefault("content-type", "").split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
@@ -425,12 +439,16 @@ public final class HttpServer implements AutoCloseable {
         }
         try (Watchdog.Guard _ = watchdog.within(options.timeouts().request());
                 InputStream in = request.content().inputStream()) {
-            byte[] body = in.readNBytes(max + 1);
-            if (body.length > max) {
-                drain(in);
-                throw Dispatcher.tooLarge(max);
+            byte[] buffer = new byte[BODY_BUFFER];
+            long total = 0;
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                total += count;
+                if (total > max) {
+                    drain(in);
+                    throw Dispatcher.tooLarge(max);
+                }
+                out.write(buffer, 0, count);
             }
-            return body;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

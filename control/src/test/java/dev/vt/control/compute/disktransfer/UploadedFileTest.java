@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vt.kernel.Digests;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -17,19 +18,20 @@ class UploadedFileTest {
         add(0, 0, 1, 2);
         add(5, 0, 9);
         assertThat(file.received()).isEqualTo(2);
+        assertThatThrownBy(() -> add(2, 5)).hasMessageContaining("beyond");
         add(2, 3, 3);
         assertThat(file.readAllBytes()).containsExactly(1, 2, 0, 0, 0, 3);
     }
 
     @Test
     void acceptsNoPartWhileTheReaderIsBehind() throws Exception {
-        for (int offset = 0; offset < 3; offset++) {
-            add(offset, 0, 7);
-        }
-        assertThat(file.received()).isEqualTo(2);
-        assertThat(file.read()).isEqualTo(7);
-        add(2, 0, 7);
-        assertThat(file.received()).isEqualTo(3);
+        int mebibyte = 1 << 20;
+        UploadedFile large = new UploadedFile(2L * mebibyte, Duration.ZERO);
+        large.part(0, mebibyte, Duration.ZERO).write(7);
+        assertThat(large.received()).isEqualTo(mebibyte);
+        assertThat(large.read()).isZero();
+        large.part(mebibyte, 0, Duration.ZERO).write(7);
+        assertThat(large.received()).isEqualTo(mebibyte + 1);
     }
 
     @Test
@@ -50,11 +52,11 @@ class UploadedFileTest {
                 .hasMessageContaining("not " + sha256);
     }
 
-    private void add(long offset, long zeros, int... values) throws InterruptedException {
+    private void add(long offset, long zeros, int... values) throws IOException {
         byte[] bytes = new byte[values.length];
         for (int i = 0; i < values.length; i++) {
             bytes[i] = (byte) values[i];
         }
-        file.add(offset, zeros, bytes, Duration.ZERO);
+        file.part(offset, zeros, Duration.ZERO).write(bytes);
     }
 }
