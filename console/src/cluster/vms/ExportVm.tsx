@@ -11,8 +11,8 @@ interface Step {
   percent: number;
 }
 
-/** Runs `use` with a snapshot that is deleted afterwards. */
-async function withSnapshot<T>(vm_id: string, use: (snapshot_id: string) => Promise<T>): Promise<T> {
+/** Runs `work` with a snapshot that is deleted afterwards. */
+async function withSnapshot<T>(vm_id: string, work: (snapshot_id: string) => Promise<T>): Promise<T> {
   const options = { body: { note: 'temporary, for an export' }, key: crypto.randomUUID() };
   const { receipt } = await send('post', '/v1/vms/{vm_id}/snapshots', { vm_id }, options);
   const { snapshot: snapshot_id = '', operation: operation_id = '' } = receipt.ids;
@@ -20,7 +20,7 @@ async function withSnapshot<T>(vm_id: string, use: (snapshot_id: string) => Prom
   const operation = await poll(read, ({ status }) => status !== 'running');
   if (operation.status !== 'succeeded') throw new Error(`the snapshot failed: ${operation.reason_code}`);
   try {
-    return await use(snapshot_id);
+    return await work(snapshot_id);
   } finally {
     // A snapshot that remains is listed with its note.
     await send('delete', '/v1/vms/{vm_id}/snapshots/{snapshot_id}', { vm_id, snapshot_id }).catch(() => undefined);

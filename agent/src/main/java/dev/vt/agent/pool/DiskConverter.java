@@ -81,7 +81,7 @@ public final class DiskConverter {
                     new Failure(
                             false,
                             e.getMessage() + (full && e.getCause() != null ? ": the pool is full" : ""),
-                            full ? "free some space; see vt pools list" : "try again, or see the node's log"));
+                            full ? "free some space; see vt nodes pools list" : "try again, or see the node's log"));
         } finally {
             permits.release();
         }

@@ -59,7 +59,7 @@ public final class DiskHeader {
         if (has(head, 0, "QFI\u00fb")) {
             return qcow2(whole(head, DiskFormat.QCOW2));
         } else if (has(head, 0, "KDMV")) {
-            return vmdk(whole(head, DiskFormat.VMDK).order(ByteOrder.LITTLE_ENDIAN));
+            return vmdk(head);
         } else if (has(head, 0, "vhdxfile")) {
             // The parent locator is deep in the file. QEMU's driver does not implement it and refuses such a disk.
             return DiskFormat.VHDX;
@@ -150,12 +150,12 @@ public final class DiskHeader {
         return standalone(DiskFormat.QCOW2, header.getLong(8) == 0);
     }
 
-    private static DiskFormat vmdk(ByteBuffer header) {
+    private static DiskFormat vmdk(byte[] head) {
+        ByteBuffer header = whole(head, DiskFormat.VMDK).order(ByteOrder.LITTLE_ENDIAN);
         // With a capacity of 0, QEMU opens the extents that the embedded descriptor lists.
         if (header.getLong(12) == 0) {
             throw new DiskException("the VMDK disk has its data in other files", FLATTEN);
         }
-        byte[] head = header.array();
         int from = Math.clamp(header.getLong(28), 0, BYTES) * SECTOR;
         if (from >= BYTES) {
             return DiskFormat.VMDK;

@@ -27,7 +27,7 @@ import dev.vt.control.framework.http.Signature;
 import dev.vt.control.framework.http.Signature.Kind;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
-import dev.vt.control.framework.json.Schema.Id;
+import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.Feature;
@@ -74,10 +74,10 @@ public final class DiskTransferFeature implements Feature {
     }
 
     record NewExport(
-            @Doc("Required unless the VM is stopped.") @Id("snap") @Nullable
+            @Doc("Required unless the VM is stopped.") @Schema.Id("snap") @Nullable
             String snapshotId,
 
-            @Doc("A data disk of the VM, instead of its root disk.") @Id("disk") @Nullable
+            @Doc("A data disk of the VM, instead of its root disk.") @Schema.Id("disk") @Nullable
             String diskId,
 
             @Nullable Boolean compress) {}
