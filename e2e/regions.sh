@@ -2,13 +2,14 @@
 # Three regions in production mode under request load, at round trips of 30, 80 and 150 ms with 1 % loss in each direction.
 # Each has a server (hosts 1-3), a node with containers and an edge (4-6), and a client (7-9). Needs root and a built program (./dev build).
 # e2e/regions.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
-# VT_E2E_STEADY_SECONDS=1200 runs it at full length.
+# VT_E2E_STEADY_SECONDS=1200 VT_E2E_PARTITION_SECONDS=300 runs it at full length.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
+source e2e/lib/browser.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-regions}
 hosts_count=9
 servers=(1 2 3)
@@ -20,6 +21,7 @@ regions=(fra lon iad)
 declare -A round_trips=(["fra-lon"]=30 ["lon-iad"]=80 ["fra-iad"]=150)
 loss_percent=1
 steady_seconds=${VT_E2E_STEADY_SECONDS:-120}
+partition_seconds=${VT_E2E_PARTITION_SECONDS:-90}
 nodes_begin regions
 source e2e/failover/cluster.sh
 source e2e/regions/wan.sh
@@ -27,7 +29,7 @@ source e2e/regions/cluster.sh
 export VT_ORG=dev VT_PROJECT=regions VT_APP=shop VT_ENV=prod
 image=$registry/dev/hello:1
 
-all_steps() { printf '%s\n' up deploy status load steady last_instance leader_region region_lost; }
+all_steps() { printf '%s\n' up deploy status load steady last_instance partition console reconnect leader_region region_lost; }
 
 region_of() { echo "${regions[($1 - 1) % 3]}"; }
 serves_api() { on "$1" curl -sfg --max-time 5 --cacert "$home/ca.pem" --resolve "api.home.arpa:443:[fd99::$(($1 - 3))]" https://api.home.arpa/ -o /dev/null; }
@@ -105,6 +107,44 @@ step_last_instance() {
   expect_equal "$(requests killed 'map(select(.error and .start > 0.5)) | length')" 0 "failed requests that began after the exit"
 }
 
+step_partition() {
+  local caller
+  caller=$(instance_in web fra)
+  instances | jq -r .id | while read -r id; do echo "$id $(pids_of "$id" | xargs)"; done >"$home/before-partition"
+  mark partition
+  cut_region_off lon
+  expect_within 60 prints '^iad$' called_from "$caller" api
+  say "   fra's instances reached api in iad within $(since partition) s"
+  expect_at_most "$(served_again partition fra api iad)" 5 "seconds until fra's edge served api from iad"
+  expect_within 120 region_is lon unreachable
+  expect_within 180 placed worker 'iad unknown'
+  show 0 regions status
+}
+
+step_console() {
+  [ -d "$home/browser" ] || trust_server_in_browser
+  VT_E2E_SIGN_IN=$(operator dashboard --no-open 2>/dev/null) run_journey regions.ts e2e/regions.sh
+}
+
+step_reconnect() {
+  local id pids
+  wait_until partition "$partition_seconds"
+  say "   reconnecting lon after $(since partition) s"
+  reconnect_region lon
+  expect_within 180 region_is lon healthy
+  expect_within 300 placed worker lon
+  expect_within 120 all_vote
+  while read -r id pids; do expect_equal "$(pids_of "$id" | xargs)" "$pids" "the processes of $id"; done <"$home/before-partition"
+  placed web 'fra iad lon' || fail "web left its regions"
+  placed api 'iad lon' || fail "api left its regions"
+  expect_equal "$(elections partition)" 0 "elections"
+  expect_equal "$(events partition '.event_type == "node.state_changed" and .payload.health == "offline"')" 0 "nodes that went offline"
+  expect_equal "$(requests partition 'map(select(.from == "lon" and .to != "lon")) | length')" 0 "requests that lon did not serve itself"
+  expect_equal "$(requests partition 'map(select(.from == "fra" and .process == "api")) | last.to')" lon "the region that serves api to fra"
+  expect_at_most "$(requests partition 'map(select(.error and .start > 5)) | 100 * length / '"$(requests partition length)")" 0.1 \
+    "percent of the requests after the first 5 s that failed"
+}
+
 step_leader_region() {
   show 0 config set raft.leader_region=lon
   expect_within 120 leads 2
@@ -122,6 +162,7 @@ step_region_lost() {
   expect_at_most "$(served_again lost fra api iad)" 5 "seconds until fra's edge served api from iad"
   expect_equal "$(instances | jq -sr 'map(select(.region != "lon") | "\(.process):\(.region)") | sort | join(" ")')" 'api:iad web:fra web:iad worker:iad' \
     "the instances outside lon"
+  show 0 regions status
 }
 
 run_steps regions "$@"

@@ -401,7 +401,7 @@ stage_s3() {
 }
 
 stage_regions() {
-  need_packages regions
+  need_packages regions browser
   build_all
   e2e/regions.sh
 }

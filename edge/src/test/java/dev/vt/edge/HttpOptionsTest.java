@@ -7,6 +7,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
+import java.net.Socket;
+import java.net.ServerSocket;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.edge.relay.TestBackend;
@@ -99,6 +102,41 @@ class HttpOptionsTest {
 
         assertThat(response.status()).isEqualTo(308);
         assertThat(response.header("Location")).containsExactly("https://example.org//evil.test/a?b=c");
+    }
+
+    @Test
+    @Tag("roles")
+    void aCookieHoldsInAnotherRegionUntilThatFallsSilent() throws Exception {
+        try (ServerSocket lon = new ServerSocket(0, 1, IPV6);
+                RawHttp client = fixture.https(HOST)) {
+            lon.setSoTimeout(30_000);
+            fixture.routes(table -> table.http("rt_app", HOST, "", fixture.httpsPort, first.port(), second.port(), lon.getLocalPort())
+                    .options(Map.of("sticky", true))
+                    .regions("fra", "iad", "lon")
+                    .in("fra"));
+            String cookie = fixture.get("/").header("Set-Cookie").getFirst().split(";")[0];
+            assertThat(cookie).endsWith("=inst_" + first.port());
+
+            client.write(request("/", "Cookie: " + cookie.split("=")[0] + "=inst_" + lon.getLocalPort()));
+
+            // From here on, the probes fill the accept queue, and then get no response.
+            try (Socket unanswered = acceptRequest(lon)) {
+                assertThat(client.read().body()).startsWith("A GET / ");
+                assertThat(new String(unanswered.getInputStream().readAllBytes(), ISO_8859_1)).contains(HOST);
+            }
+        }
+    }
+
+    /** Skips the probes, which send nothing. */
+    private static Socket acceptRequest(ServerSocket listener) throws IOException {
+        for (int i = 0; i < 30; i++) {
+            Socket socket = listener.accept();
+            if (socket.getInputStream().read() >= 0) {
+                return socket;
+            }
+            socket.close();
+        }
+        throw new AssertionError("no request arrived");
     }
 
     @Test
