@@ -326,6 +326,12 @@ stage_network_overlay() {
   e2e/network.sh
 }
 
+stage_vm_access() {
+  need_packages browser lan
+  build_all
+  e2e/vm-access.sh
+}
+
 stage_network_vms() {
   build_all
   e2e/address-change.sh

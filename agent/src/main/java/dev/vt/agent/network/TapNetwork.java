@@ -278,6 +278,11 @@ public final class TapNetwork implements BootResources.Network {
         guarded().add(port.macvlan());
         try {
             lans.connect(port, Subnet.of(Ipv6Prefix.parse(network.address())));
+            log.info(
+                    "tap connected to a LAN tap={} bridge={} vlan={}",
+                    port.tap(),
+                    port.lan().bridge(),
+                    port.lan().vlan());
         } catch (LanPorts.LanUnavailableException e) {
             throw new BootException("network_setup_failed", String.valueOf(e.getMessage()), e);
         } catch (CommandException e) {
