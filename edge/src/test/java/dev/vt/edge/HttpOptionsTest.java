@@ -7,9 +7,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.Tag;
-import java.net.Socket;
-import java.net.ServerSocket;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.edge.relay.TestBackend;
@@ -18,6 +15,8 @@ import dev.vt.kernel.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,6 +27,7 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -110,7 +110,8 @@ class HttpOptionsTest {
         try (ServerSocket lon = new ServerSocket(0, 1, IPV6);
                 RawHttp client = fixture.https(HOST)) {
             lon.setSoTimeout(30_000);
-            fixture.routes(table -> table.http("rt_app", HOST, "", fixture.httpsPort, first.port(), second.port(), lon.getLocalPort())
+            fixture.routes(table -> table.http(
+                            "rt_app", HOST, "", fixture.httpsPort, first.port(), second.port(), lon.getLocalPort())
                     .options(Map.of("sticky", true))
                     .regions("fra", "iad", "lon")
                     .in("fra"));
@@ -122,7 +123,8 @@ class HttpOptionsTest {
             // From here on, the probes fill the accept queue, and then get no response.
             try (Socket unanswered = acceptRequest(lon)) {
                 assertThat(client.read().body()).startsWith("A GET / ");
-                assertThat(new String(unanswered.getInputStream().readAllBytes(), ISO_8859_1)).contains(HOST);
+                assertThat(new String(unanswered.getInputStream().readAllBytes(), ISO_8859_1))
+                        .contains(HOST);
             }
         }
     }

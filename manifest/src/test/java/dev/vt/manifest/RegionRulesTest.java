@@ -8,7 +8,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RegionRulesTest {
-    private static final String WEB = "schema_version = \"v1\"\n[processes.web]\nresources.memory = \"64Mi\"\nports = [{ internal = 80 }]\n";
+    private static final String WEB =
+            "schema_version = \"v1\"\n[processes.web]\nresources.memory = \"64Mi\"\nports = [{ internal = 80 }]\n";
     private static final String MOUNT =
             "mounts = [{ volume = \"data\", path = \"/data\" }]\n[[volumes]]\nname = \"data\"\nsize = \"1Gi\"\n";
 
