@@ -116,7 +116,7 @@ task_publish() {
 # permissions) name only objects; those of the others can quote a value.
 fail_scrub() {
   case $1 in
-    'ERROR:  '23???:* | 'ERROR:  '42???:*) fail "the scrub script failed: ${1#ERROR:  ?????: }" ;;
+    'ERROR:  23'???:* | 'ERROR:  42'???:*) fail "the scrub script failed: ${1#ERROR:  ?????: }" ;;
     'ERROR:  '?????:*) fail "the scrub script failed with SQLSTATE $(echo "$1" | cut -c9-13); the message is withheld because it can quote data" ;;
     *) fail "the scrub script lost its connection to PostgreSQL" ;;
   esac
