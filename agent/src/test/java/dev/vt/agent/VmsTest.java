@@ -21,6 +21,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -81,7 +82,10 @@ class VmsTest {
     @Test
     void aVmThatBootsTheDiskOfItsImageIsStoppedByItsPowerButton() throws Exception {
         Path disk = Files.createDirectories(directory.resolve("tree/disk")).resolve("boot.img");
-        Files.write(disk, new byte[] {1, 2, 3});
+        byte[] bootSector = Arrays.copyOf(new byte[] {1, 2, 3}, 512);
+        bootSector[510] = 0x55;
+        bootSector[511] = (byte) 0xaa;
+        Files.write(disk, bootSector);
         node.images.root = imageOf(disk);
         Workloads own = Workloads.of(ID).firmware("bios");
 
@@ -125,7 +129,7 @@ class VmsTest {
         plan(Workloads.of("vm_2").firmware("uefi").vm("other", 1));
         assertThat(server.awaitVm("vm_2", 1, "error", PATIENCE).getDetail())
                 .isEqualTo(
-                        "the image's disk, in qcow2, has a backing file: make it one file with qemu-img convert; then create a VM from the new image");
+                        "cannot boot the image: the qcow2 disk has a backing file; for a new VM, make it one file with qemu-img convert -O qcow2 FILE disk.qcow2");
     }
 
     private Path imageOf(Path disk) {
