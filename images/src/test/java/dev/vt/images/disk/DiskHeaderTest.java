@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -72,7 +71,8 @@ class DiskHeaderTest {
             for (int field : new int[] {12, 28, 36, 584, 592, 1064}) {
                 changed.putLong(field, random.nextLong() >> random.nextInt(64));
             }
-            byte[] head = Arrays.copyOf(changed.array(), random.nextInt(i % 3 == 0 ? DiskHeader.BYTES : 2000));
+            byte[] head = new byte[random.nextInt(i % 3 == 0 ? DiskHeader.BYTES : 2000)];
+            changed.get(0, head, 0, Math.min(head.length, changed.limit()));
             for (Runnable parser : List.<Runnable>of(() -> DiskHeader.format(head), () -> BootRecord.of(head))) {
                 Throwable thrown = catchThrowable(parser::run);
                 if (thrown != null) {

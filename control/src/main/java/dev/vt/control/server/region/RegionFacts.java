@@ -61,7 +61,7 @@ record RegionFacts(
     State state(String region) {
         List<Node> own = nodesIn(region);
         long online = count(own, RegionFacts::isOnline);
-        long serving = count(serversIn(region), RegionFacts::responds) + count(edgesIn(region), this::isConnected);
+        int serving = count(serversIn(region), RegionFacts::responds) + count(edgesIn(region), this::isConnected);
         if (RegionOutages.unreachable(nodes).contains(region) || (own.isEmpty() && serving == 0)) {
             return State.UNREACHABLE;
         }

@@ -368,6 +368,9 @@ class VmHandlersTest {
             node.holdsOperations(true);
             other.holdsOperations(true);
             String failing = operation(server.operator().post(path, there));
+            await(
+                    "the target expects the VM",
+                    () -> other.plan() instanceof NodePlan plan && !plan.vms().isEmpty());
             other.reportJob(JobStatus.newBuilder()
                     .setJobId(failing)
                     .setStatus("failed")
