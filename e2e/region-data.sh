@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Volumes keep their region, in production mode: a server (host 1) and nodes with containers in fra (2) and iad (3, 4).
+# Volumes and databases keep their region, in production mode: a server (host 1) and nodes with containers in fra (2) and iad (3, 4).
 # Needs root, a mirror of Debian, micromamba and a built program (./dev build).
 # e2e/region-data.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
@@ -17,7 +17,7 @@ nodes_begin region-data
 source e2e/postgres/common.sh
 export VT_APP=shop
 
-all_steps() { printf '%s\n' up assign volume; }
+all_steps() { printf '%s\n' up assign volume database impact move_database; }
 
 region_of_volume() { operator volumes describe "$1" --json | jq -r .item.region; }
 
@@ -81,6 +81,43 @@ step_volume() {
   ! operator deploy "${release[@]}" --yes 2>"$work/err" || fail "a deploy separated a process from its volume"
   expect_text "$work/err" 'its volume shop-prod-data is in region iad'
   manifest iad
+}
+
+step_database() {
+  ! operator postgres create main --standby "${small[@]}" 2>"$work/err" || fail "a standby was accepted in a region with one node"
+  expect_text "$work/err" 'a second node in region fra'
+  show 0 postgres create main --region iad --standby "${small[@]}" "${waiting[@]}"
+  has main '.region == "iad" and .standby.region == "iad"' || fail "the database is not in iad"
+  sql main 'CREATE TABLE notes AS SELECT 42 AS answer'
+  show 0 postgres attach main "${waiting[@]}"
+  expect_exit 0 operator plan "${release[@]}"
+  cat "$work/out" "$work/err" | tee "$work/all" >&2
+  expect_text "$work/all" 'process worker runs in region fra, but database main is in region iad'
+  expect_within 90 has main .backup.restorable_since
+  show 0 postgres fork main --as copy "${waiting[@]}"
+  has copy '.region == "iad"' || fail "the copy left its region"
+  remove copy
+}
+
+step_impact() {
+  show 0 regions status
+  show 0 regions impact iad
+  expect_text "$work/all" 'database +main +stops'
+  expect_text "$work/all" 'shop/prod files +stops'
+  expect_text "$work/all" 'volume +shop-prod-data'
+  show 0 regions impact fra
+  expect_text "$work/all" 'control plane .* stops'
+}
+
+step_move_database() {
+  show 0 postgres standby remove main --yes "${waiting[@]}"
+  show 0 postgres standby add main --region fra "${waiting[@]}"
+  show 0 regions impact iad
+  expect_text "$work/all" 'database +main +its standby takes over'
+  show 0 postgres switchover main "${waiting[@]}"
+  show 0 postgres describe main
+  has main '.region == "fra" and .standby.region == "iad"' || fail "the database did not move"
+  expect_equal "$(sql main 'SELECT answer FROM notes')" 42 "the data after the move"
 }
 
 run_steps region-data "$@"

@@ -204,7 +204,7 @@ stage_postgres_upgrades() {
 
 stage_region_data() {
   prepare_postgres
-  e2e/region-data.sh up assign volume
+  e2e/region-data.sh
 }
 
 stage_postgres_standby() {
