@@ -36,7 +36,6 @@ need_packages() {
       previews) wanted+=(unbound python3-yaml) ;;
       routes) wanted+=(mmdebstrap unbound python3-grpcio) ;;
       portable) wanted+=(mmdebstrap debian-archive-keyring qemu-user python3-yaml) ;;
-      lan) wanted+=(dnsmasq-base) ;;
       monitoring) wanted+=(prometheus python3) ;;
       regions) wanted+=(vde-switch vde-wirefilter python3) ;;
       rival) wanted+=(etcd-server wrk) ;;
