@@ -92,10 +92,12 @@ record KeysetProgram(List<String> command) {
         }
     }
 
+    /** Leaves a program alone that has exited: killing it would close its output before that is read. */
     private static void end(Process process, Duration limit) {
         try {
-            process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS);
-            kill(process);
+            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+                kill(process);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -153,4 +153,12 @@ class MasterKeyFileTest {
                 .isInstanceOf(MasterKeyUnavailableException.class)
                 .hasMessageContaining("/bin/sh");
     }
+
+    @Test
+    void outputOfAProgramThatExitsAtOnceIsRead() {
+        KeysetProgram quick = new KeysetProgram(List.of("/bin/echo", "-n", "keys"));
+        for (int run = 0; run < 200; run++) {
+            assertThat(quick.run()).asString(StandardCharsets.UTF_8).isEqualTo("keys");
+        }
+    }
 }
