@@ -36,6 +36,9 @@ public final class ApiClient {
 
     private static final Duration FAILOVER_HANDSHAKE_TIMEOUT = Duration.ofSeconds(4);
 
+    /** Only a request that follows at once reuses a connection. After a pause, a handshake detects a paused server sooner. */
+    private static final Duration MAX_IDLE = Duration.ofMillis(300);
+
     private static final Duration STREAM_READ_TIMEOUT = Duration.ofSeconds(30);
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long MAX_PAUSE_MILLIS = 8_000;
@@ -47,6 +50,7 @@ public final class ApiClient {
     private final Connection connection;
     private final int tries;
     private final Runnable beforeChange;
+    private final SpareLink spare;
     private long lastEventId;
 
     /**
@@ -72,23 +76,24 @@ public final class ApiClient {
     }
 
     public ApiClient(Connection connection) {
-        this(connection, TRIES, () -> {});
+        this(connection, TRIES, () -> {}, new SpareLink(MAX_IDLE));
     }
 
-    private ApiClient(Connection connection, int tries, Runnable beforeChange) {
+    private ApiClient(Connection connection, int tries, Runnable beforeChange, SpareLink spare) {
         this.connection = connection;
         this.tries = tries;
         this.beforeChange = beforeChange;
+        this.spare = spare;
     }
 
     /** Returns a copy of this client that does not retry. */
     public ApiClient once() {
-        return new ApiClient(connection, 1, beforeChange);
+        return new ApiClient(connection, 1, beforeChange, spare);
     }
 
     /** Returns a copy of this client that runs {@code action} before every mutation. */
     public ApiClient beforeEachChange(Runnable action) {
-        return new ApiClient(connection, tries, action);
+        return new ApiClient(connection, tries, action, spare);
     }
 
     /** Returns the URL of the server in use. */
@@ -170,7 +175,7 @@ public final class ApiClient {
      */
     public Http.Response download(String path, Duration readTimeout, String activity) {
         try {
-            Http.Response response = exchange("GET", path, null, null, null, BINARY, readTimeout);
+            Http.Response response = exchange("GET", path, null, null, null, BINARY, readTimeout, false);
             debug("GET", path, response.status());
             if (response.status() < 300) {
                 return response;
@@ -192,7 +197,7 @@ public final class ApiClient {
     /** Returns the response headers, whatever the status. Does not retry. */
     public Map<String, String> headers(String path) throws IOException {
         try (Http.Response response =
-                exchange("GET", path, null, null, null, "application/json", connection.timeout())) {
+                exchange("GET", path, null, null, null, "application/json", connection.timeout(), false)) {
             return response.headers();
         }
     }
@@ -214,8 +219,8 @@ public final class ApiClient {
         int unreachable = 0;
         for (int attempt = 1; ; attempt++) {
             CliError failure;
-            try (Http.Response response =
-                    exchange(method, path, bytes, idempotencyKey, ifMatch, "application/json", connection.timeout())) {
+            try (Http.Response response = exchange(
+                    method, path, bytes, idempotencyKey, ifMatch, "application/json", connection.timeout(), safe)) {
                 byte[] content = response.readAll();
                 debug(method, path, response.status());
                 if (response.status() < 300) {
@@ -280,7 +285,7 @@ public final class ApiClient {
             LineConsumer lines)
             throws IOException {
         try (Http.Response response =
-                exchange(method, path, encode(body), null, null, "application/x-ndjson", readTimeout)) {
+                exchange(method, path, encode(body), null, null, "application/x-ndjson", readTimeout, false)) {
             debug(method, path, response.status());
             if (response.status() == 503) {
                 // For example a server that is cut off from the leader; another one may serve the stream.
@@ -323,7 +328,8 @@ public final class ApiClient {
             @Nullable String idempotencyKey,
             @Nullable String ifMatch,
             String accept,
-            Duration readTimeout)
+            Duration readTimeout,
+            boolean repeatable)
             throws IOException {
         Map<String, String> headers = new LinkedHashMap<>();
         headers.put("Accept", accept + ", application/problem+json");
@@ -365,7 +371,8 @@ public final class ApiClient {
                 failsOver ? FAILOVER_HANDSHAKE_TIMEOUT : readTimeout,
                 readTimeout,
                 connection.tls(),
-                connection.interrupts());
+                connection.interrupts(),
+                repeatable && "https".equals(uri.getScheme()) ? spare : null);
     }
 
     private CliException badServer() {

@@ -1,7 +1,6 @@
 package dev.vt.cli.http;
 
 import dev.vt.cli.shell.Interrupts;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -26,7 +25,7 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A minimal HTTP/1.1 client (RFC 9112) that opens one connection per request. It has no pooling, redirects or cookies:
+ * A minimal HTTP/1.1 client (RFC 9112). It keeps at most one connection open, and has no redirects or cookies:
  * a command makes few requests, and class loading dominates its run time.
  */
 public final class Http {
@@ -42,21 +41,30 @@ public final class Http {
      */
     public record Request(String method, URI uri, Map<String, String> headers, byte @Nullable [] body) {}
 
-    /** A response whose body has not been read yet. Closing it closes the connection. Header names are lower case. */
+    /** A response whose body has not been read yet. The caller must close it. Header names are lower case. */
     public static final class Response implements AutoCloseable {
-        private final Socket socket;
+        private final Link link;
         private final int status;
         private final Map<String, String> headers;
         private final InputStream body;
+        private final Interrupts interrupts;
+        private final @Nullable SpareLink spare;
+        private boolean complete;
 
-        private final Runnable closed;
-
-        private Response(Socket socket, int status, Map<String, String> headers, InputStream body, Runnable closed) {
-            this.closed = closed;
-            this.socket = socket;
+        /** @param spare receives the connection if the body is read to its end; null to close it */
+        private Response(
+                Link link,
+                int status,
+                Map<String, String> headers,
+                InputStream body,
+                Interrupts interrupts,
+                @Nullable SpareLink spare) {
+            this.link = link;
             this.status = status;
             this.headers = headers;
             this.body = body;
+            this.interrupts = interrupts;
+            this.spare = spare;
         }
 
         public int status() {
@@ -78,13 +86,18 @@ public final class Http {
             if (bytes.length > MAX_BODY_BYTES) {
                 throw new IOException("the response is larger than 64 MiB");
             }
+            complete = true;
             return bytes;
         }
 
         @Override
         public void close() throws IOException {
-            closed.run();
-            socket.close();
+            interrupts.forget(link.plain());
+            if (complete && spare != null) {
+                spare.keep(link);
+            } else {
+                link.socket().close();
+            }
         }
     }
 
@@ -104,43 +117,71 @@ public final class Http {
             @Nullable SSLContext tls,
             Interrupts interrupts)
             throws IOException {
-        URI uri = request.uri();
-        boolean secure = "https".equals(uri.getScheme());
-        int port = uri.getPort() > 0 ? uri.getPort() : secure ? 443 : 80;
+        return send(request, connectTimeout, handshakeTimeout, readTimeout, tls, interrupts, null);
+    }
+
+    /**
+     * @param spare supplies and keeps the connection. Only for a request that is safe to repeat: it is sent again if the server
+     *     has closed that connection
+     */
+    static Response send(
+            Request request,
+            Duration connectTimeout,
+            Duration handshakeTimeout,
+            Duration readTimeout,
+            @Nullable SSLContext tls,
+            Interrupts interrupts,
+            @Nullable SpareLink spare)
+            throws IOException {
+        Link reused = spare == null ? null : spare.take(origin(request.uri()));
+        if (reused != null) {
+            try {
+                interrupts.watch(reused.plain());
+                return exchange(reused, request, readTimeout, interrupts, spare);
+            } catch (IOException e) {
+                if (e instanceof SocketTimeoutException || interrupts.raised()) {
+                    throw e;
+                }
+            }
+        }
+        Link link = connect(request.uri(), connectTimeout, handshakeTimeout, tls, interrupts);
+        return exchange(link, request, readTimeout, interrupts, spare);
+    }
+
+    private static int port(URI uri) {
+        return uri.getPort() > 0 ? uri.getPort() : "https".equals(uri.getScheme()) ? 443 : 80;
+    }
+
+    private static String origin(URI uri) {
+        return uri.getScheme() + "://" + uri.getHost() + ":" + port(uri);
+    }
+
+    private static Link connect(
+            URI uri, Duration timeout, Duration handshakeTimeout, @Nullable SSLContext tls, Interrupts interrupts)
+            throws IOException {
         String host = uri.getHost();
         String address = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
         Socket plain = new Socket();
-        Socket socket = plain;
-        boolean connected = false;
         interrupts.watch(plain);
         try {
-            socket.connect(new InetSocketAddress(address, port), millis(connectTimeout));
-            socket.setTcpNoDelay(true);
-            socket.setSoTimeout(millis(handshakeTimeout));
-            if (secure) {
-                SSLSocketFactory factory =
-                        tls == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : tls.getSocketFactory();
-                SSLSocket encrypted = (SSLSocket) factory.createSocket(socket, address, port, true);
-                SSLParameters parameters = encrypted.getSSLParameters();
-                parameters.setEndpointIdentificationAlgorithm("HTTPS");
-                encrypted.setSSLParameters(parameters);
-                encrypted.startHandshake();
-                socket = encrypted;
+            plain.connect(new InetSocketAddress(address, port(uri)), millis(timeout));
+            plain.setTcpNoDelay(true);
+            plain.setSoTimeout(millis(handshakeTimeout));
+            if (!"https".equals(uri.getScheme())) {
+                return new Link(origin(uri), plain, plain);
             }
-            connected = true;
-            socket.setSoTimeout(millis(readTimeout));
-            Runnable closed = () -> interrupts.forget(plain);
-            try {
-                write(socket.getOutputStream(), request, host + ":" + port);
-            } catch (SocketException reset) {
-                // A server refuses an oversized body by responding and closing the connection without reading it.
-                return read(socket, request.method(), closed);
-            }
-            return read(socket, request.method(), closed);
+            SSLSocketFactory factory =
+                    tls == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : tls.getSocketFactory();
+            SSLSocket encrypted = (SSLSocket) factory.createSocket(plain, address, port(uri), true);
+            SSLParameters parameters = encrypted.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            encrypted.setSSLParameters(parameters);
+            encrypted.startHandshake();
+            return new Link(origin(uri), plain, encrypted);
         } catch (IOException | RuntimeException e) {
             interrupts.forget(plain);
-            socket.close();
-            if (!connected && (e instanceof SocketTimeoutException || e instanceof NoRouteToHostException)) {
+            plain.close();
+            if (e instanceof SocketTimeoutException || e instanceof NoRouteToHostException) {
                 ConnectException unsent = new ConnectException(e.getMessage());
                 unsent.initCause(e);
                 throw unsent;
@@ -149,11 +190,30 @@ public final class Http {
         }
     }
 
+    private static Response exchange(
+            Link link, Request request, Duration readTimeout, Interrupts interrupts, @Nullable SpareLink spare)
+            throws IOException {
+        try {
+            link.socket().setSoTimeout(millis(readTimeout));
+            try {
+                write(link.socket().getOutputStream(), request, spare != null);
+            } catch (SocketException reset) {
+                // A server refuses an oversized body by responding and closing the connection without reading it.
+                return read(link, request.method(), interrupts, null);
+            }
+            return read(link, request.method(), interrupts, spare);
+        } catch (IOException | RuntimeException e) {
+            interrupts.forget(link.plain());
+            link.discard();
+            throw e;
+        }
+    }
+
     private static int millis(Duration timeout) {
         return Math.clamp(timeout.toMillis(), 0, Integer.MAX_VALUE);
     }
 
-    private static void write(OutputStream out, Request request, String host) throws IOException {
+    private static void write(OutputStream out, Request request, boolean keepAlive) throws IOException {
         URI uri = request.uri();
         String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
         StringBuilder head = new StringBuilder(512)
@@ -162,8 +222,10 @@ public final class Http {
                 .append(path)
                 .append(uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery())
                 .append(" HTTP/1.1\r\nHost: ")
-                .append(host)
-                .append("\r\nConnection: close\r\n");
+                .append(uri.getHost())
+                .append(':')
+                .append(port(uri))
+                .append(keepAlive ? "\r\n" : "\r\nConnection: close\r\n");
         for (Map.Entry<String, String> header : request.headers().entrySet()) {
             if (header.getValue().indexOf('\r') >= 0 || header.getValue().indexOf('\n') >= 0) {
                 throw new IOException("a header value contains a line break: " + header.getKey());
@@ -185,8 +247,9 @@ public final class Http {
         all.flush();
     }
 
-    private static Response read(Socket socket, String method, Runnable closed) throws IOException {
-        BufferedInputStream in = new BufferedInputStream(socket.getInputStream(), 16 * 1024);
+    private static Response read(Link link, String method, Interrupts interrupts, @Nullable SpareLink spare)
+            throws IOException {
+        InputStream in = link.in();
         String statusLine = line(in);
         if (!statusLine.startsWith("HTTP/1.") || statusLine.length() < 12) {
             throw new IOException("not an HTTP/1.1 response");
@@ -204,6 +267,8 @@ public final class Http {
                     line.substring(0, colon).toLowerCase(Locale.ROOT),
                     line.substring(colon + 1).strip());
         }
+        // A server may refuse a request without reading its body, which it would then take for the next request.
+        boolean reusable = status / 100 == 2 && !"close".equalsIgnoreCase(headers.get("connection"));
         InputStream body;
         if ("HEAD".equals(method) || status == 204 || status == 304) {
             body = InputStream.nullInputStream();
@@ -213,8 +278,9 @@ public final class Http {
             body = new Fixed(in, Long.parseLong(length));
         } else {
             body = in;
+            reusable = false;
         }
-        return new Response(socket, status, headers, body, closed);
+        return new Response(link, status, headers, body, interrupts, reusable ? spare : null);
     }
 
     private static String line(InputStream in) throws IOException {
