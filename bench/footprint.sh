@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# ./dev bench footprint: the start-up time of the client, beside kubectl if it is on the PATH, and the memory of a one-machine
-# installation in production mode: right after deploys, sign-ins and traffic, and a minute later. The app's own memory is not counted.
+# ./dev bench footprint: a one-machine installation in production mode. It measures the time of client commands, beside kubectl if it is on
+# the PATH, and of deploys of a cached image. Then it measures the memory, without the app's: after sign-ins and traffic, and a minute later.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
@@ -11,20 +11,20 @@ hosts_prefix=vt-bench-foot
 hosts_count=1
 nodes=(1)
 edges=(1)
-agent_flags=(--driver container --allow-weak-isolation)
 nodes_begin footprint
 export VT_ORG=dev VT_PROJECT=bench VT_APP=shop VT_ENV=prod
 
-all_steps() { printf '%s\n' start_up use memory; }
+all_steps() { printf '%s\n' start_up up deploy use memory; }
 
-# median_millis COMMAND...: of 21 runs.
+# median_millis COMMAND...: of $runs runs.
+runs=21
 median_millis() {
   local started
-  for _ in $(seq 21); do
+  for _ in $(seq "$runs"); do
     started=${EPOCHREALTIME/[.,]/}
-    "$@" >/dev/null
+    "$@" >/dev/null 2>"$work/err" || fail "$* failed: $(cat "$work/err")"
     echo $(((${EPOCHREALTIME/[.,]/} - started) / 1000))
-  done | sort -n | sed -n 11p
+  done | sort -n | sed -n "$((runs / 2 + 1))p"
 }
 
 step_start_up() {
@@ -39,8 +39,13 @@ fetch() { on 1 curl -fsSg --max-time 600 --cacert "$home/server/ca.pem" "$@" >/d
 app() { fetch --no-globoff --resolve 'shop.home.arpa:443:[fd99::1]' "https://shop.home.arpa/?[1-$1]"; }
 auth() { fetch -H "Origin: $api_urls" --json "$2" "$api_urls/v1/auth/$1"; }
 
-step_use() {
-  local version account='email: "user@example.com"' password='password: "correct horse battery staple"'
+deploy_next() {
+  version=$((3 - version))
+  operator deploy --manifest "$home/vt.toml" --image "$registry/dev/hello:$version" --yes --wait
+}
+
+step_up() {
+  local version
   cluster_up
   operator projects create bench >/dev/null
   operator apps create shop >/dev/null
@@ -48,11 +53,21 @@ step_use() {
   operator secrets confirm --none --yes >/dev/null
   { sed '/^\[\[routes/,$d; s/"hello"/"shop"/; /^project/d' samples/hello/vt.toml &&
     printf '[[routes]]\nkind = "http"\nhostname = "shop.home.arpa"\nprocess = "web"\nport = "http"\n'; } >"$home/vt.toml"
-  for version in 1 2 1 2; do
+  for version in 1 2; do
     samples/hello/build.sh $version >/dev/null
     operator image push guest/build/samples/hello-$version "$registry/dev/hello:$version" >/dev/null 2>&1
-    expect_exit 0 operator deploy --manifest "$home/vt.toml" --image "$registry/dev/hello:$version" --yes --wait
   done
+  for _ in 1 2 3 4; do expect_exit 0 deploy_next; done
+}
+
+step_deploy() {
+  local runs=11 version=2
+  echo "vt status: $(median_millis operator status) ms"
+  echo "vt deploy --wait: $(median_millis deploy_next) ms"
+}
+
+step_use() {
+  local account='email: "user@example.com"' password='password: "correct horse battery staple"'
   auth invitations/accept "$(operator users create user@example.com --json | jq "{token: .secret, $password}")"
   for _ in 1 2 3; do auth login "$(jq -n "{$account, $password}")"; done
   expect_within 60 app 1
@@ -62,11 +77,11 @@ step_use() {
   fetch -H "@$home/header" $(for _ in $(seq 200); do printf "$api_urls/v1/%s " nodes problems cluster/events orgs; done)
 }
 
-# mebibytes PID...: the proportional set size, which counts a shared page once in the total.
-mebibytes() { printf '/proc/%s/smaps_rollup\n' "$@" | xargs cat | awk '/^Pss:/ { sum += $2 } END { printf "%d", sum / 1024 }'; }
+# mebibytes FIELD PID...: Pss is the proportional set size, which counts a shared page once in the total.
+mebibytes() { printf '/proc/%s/smaps_rollup\n' "${@:2}" | xargs cat | awk -v field="$1:" '$1 == field { sum += $2 } END { printf "%d", sum / 1024 }'; }
 
 report() {
-  local edge postmaster name line=$1: total=0 size pids
+  local edge postmaster name line=$1: total=0 files=0 size pids
   edge=$(cat "$home/edge-1.pid")
   postmaster=$(find "$home/server" -name postmaster.pid -exec head -n 1 {} +)
   for name in server PostgreSQL agent edge proxy; do
@@ -78,10 +93,10 @@ report() {
       proxy) pids=$(pgrep -P "$edge") ;;
     esac
     # shellcheck disable=SC2086 # a list of numbers
-    size=$(mebibytes $pids)
+    size=$(mebibytes Pss $pids) files=$((files + $(mebibytes Pss_File $pids)))
     line+=" $name $size," total=$((total + size))
   done
-  echo "$line total $total MiB"
+  echo "$line total $total MiB, of which $files are mapped files that the kernel can drop"
 }
 
 step_memory() {

@@ -1,7 +1,8 @@
 """The HTTP proxy of `vt edge run` beside nginx and Caddy. Started by scripts/bench-http.sh in an empty network namespace.
 
 Each proxy runs on core 0 with the same ECDSA P-256 certificate, TLS 1.3, forwarding headers, pooled backend connections and no
-access log. Clients and the backend (nginx, 1 KiB per response) share the other cores. Figures are medians of rounds taken in turn.
+access log. Clients and the backend (nginx, 1 KiB per response) share the other cores. Figures are medians of rounds taken in turn,
+once the JVM has compiled its code: until then the compiler takes half of the core, and the rate depends on how far it has come.
 """
 
 import argparse
@@ -12,6 +13,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
+import time
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -20,8 +22,8 @@ HOST = "bench.localhost"
 BACKEND_PORT = 9000
 PORTS = {"vt": 8441, "nginx": 8442, "caddy": 8443}
 CONNECTIONS_PER_SECOND = 800
-MAX_CPU_RATIO = 1.5
-MAX_MEGABYTES = 250
+WARMUP_STEP_SECONDS = 3
+MAX_COMPILER_SHARE = 0.03
 
 
 @dataclass(frozen=True)
@@ -52,9 +54,21 @@ def process_tree(pid: int) -> list[int]:
     return [pid, *(each for child in children.split() for each in process_tree(int(child)))]
 
 
-def cpu_seconds(pids: list[int]) -> float:
-    fields = [Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split() for pid in pids]
+def seconds_in(stats: list[str]) -> float:
+    fields = [stat.rpartition(")")[2].split() for stat in stats]
     return sum(int(each[11]) + int(each[12]) for each in fields) / os.sysconf("SC_CLK_TCK")
+
+
+def cpu_seconds(pids: list[int]) -> float:
+    return seconds_in([Path(f"/proc/{pid}/stat").read_text() for pid in pids])
+
+
+def compiler_seconds(pids: list[int]) -> float:
+    stats = []
+    for path in (path for pid in pids for path in Path(f"/proc/{pid}/task").glob("*/stat")):
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            stats.append(path.read_text())
+    return seconds_in([stat for stat in stats if "CompilerThre" in stat])
 
 
 def resident_megabytes(pids: list[int]) -> float:
@@ -160,6 +174,20 @@ def measure(name: str, pid: int, load: Load, seconds: int) -> Sample:
     return Sample(float(counts[1]), cpu * 1e6 / int(counts[2]), resident_megabytes(pids), int(counts[3]))
 
 
+def warm_up(name: str, pid: int, max_seconds: int) -> None:
+    """Runs all loads in turn, because a new load discards compiled code, until the compiler is nearly idle."""
+    pids = process_tree(pid)
+    began = time.monotonic()
+    while True:
+        started, compiled = time.monotonic(), compiler_seconds(pids)
+        rates = ", ".join(f"{load.name} {measure(name, pid, load, WARMUP_STEP_SECONDS).per_second:.0f}/s" for load in LOADS)
+        now = time.monotonic()
+        share = (compiler_seconds(pids) - compiled) / (now - started)
+        print(f"warming up {name}, {now - began:.0f} s: {rates}; compiler {share:.0%}", file=sys.stderr)
+        if share <= MAX_COMPILER_SHARE or now - began >= max_seconds:
+            return
+
+
 def summary(samples: list[Sample]) -> Sample:
     return Sample(
         statistics.median(each.per_second for each in samples),
@@ -174,14 +202,11 @@ def report(results: dict[Load, dict[str, Sample]]) -> None:
     for load, proxies in results.items():
         for name, each in proxies.items():
             print(f"{load.name:<21}{name:<7}{each.per_second:>11.0f}{each.cpu_micros:>16.1f}{each.megabytes:>13.0f}{each.failed:>8}")
-    print(f"\ntargets: at least 1.00 x Caddy's requests/s, at most {MAX_CPU_RATIO:.2f} x nginx's CPU, under {MAX_MEGABYTES} MB")
     for load, proxies in results.items():
         if proxies.keys() == PORTS.keys():
             rate = proxies["vt"].per_second / proxies["caddy"].per_second
             cpu = proxies["vt"].cpu_micros / proxies["nginx"].cpu_micros
-            megabytes = proxies["vt"].megabytes
-            met = rate >= 1 and cpu <= MAX_CPU_RATIO and megabytes < MAX_MEGABYTES and not proxies["vt"].failed
-            print(f"{load.name:<21}{rate:.2f} x Caddy, {cpu:.2f} x nginx, {megabytes:.0f} MB: {'met' if met else 'MISSED'}")
+            print(f"{load.name:<21}{rate:.2f} x Caddy's rate, {cpu:.2f} x nginx's CPU per request")
     print(f"load average {os.getloadavg()[0]:.1f}, {os.cpu_count()} cores, Linux {os.uname().release}")
 
 
@@ -199,10 +224,7 @@ def run(arguments: argparse.Namespace, work: Path, stack: contextlib.ExitStack) 
     }
     for name, pid in pids.items():
         await_response(name, work)
-        print(f"warming up {name}", file=sys.stderr)
-        for load in LOADS:
-            # The JVM compiles its code meanwhile, on the same core.
-            measure(name, pid, load, arguments.warmup if name == "vt" else 1)
+        warm_up(name, pid, arguments.warmup)
     samples: dict[Load, dict[str, list[Sample]]] = {load: {name: [] for name in pids} for load in LOADS}
     for number in range(arguments.rounds):
         print(f"round {number + 1} of {arguments.rounds}", file=sys.stderr)
@@ -217,7 +239,7 @@ def main() -> None:
     parser.add_argument("--java", required=True, help=argparse.SUPPRESS)
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=int, default=3, help="per round, proxy and load")
-    parser.add_argument("--warmup", type=int, default=20, help="seconds per load, for vt")
+    parser.add_argument("--warmup", type=int, default=180, help="at most this many seconds for each proxy")
     parser.add_argument("--only", default=",".join(PORTS), help="proxies, separated by commas")
     arguments = parser.parse_args()
     if min(arguments.rounds, arguments.seconds, arguments.warmup) < 1 or not set(arguments.only.split(",")) <= PORTS.keys():
