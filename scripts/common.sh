@@ -109,6 +109,14 @@ stale() {
     -newer "$dist/built" -print -quit)" ]
 }
 
+# Prints the paths of the jars that the client needs.
+client_jars() {
+  local jar
+  for jar in $(tr ':' '\n' < cli/target/runtime-classpath) "$dist"/lib/{cli,distribution,logback}-*.jar; do
+    echo "$dist/lib/${jar##*/}"
+  done | LC_ALL=C sort -u
+}
+
 # Jars and the AOT cache below distribution/target/dist.
 build_program() {
   use_jdk

@@ -51,15 +51,9 @@ program() {
   for shell in bash zsh fish; do "$tree/vt" completion $shell > "$tree/share/completion/vt.$shell"; done
 }
 
-client_jars() {
-  local jar
-  for jar in $(tr ':' '\n' < cli/target/runtime-classpath); do echo "$dist/lib/${jar##*/}"; done
-  printf '%s\n' "$dist"/lib/{cli,distribution,logback}-*.jar
-}
-
 stage_client() {
   local jars
-  mapfile -t jars < <(client_jars | sort -u)
+  mapfile -t jars < <(client_jars)
   # The layout of /usr/local. Each version has its own directory, so that unpacking over an earlier one mixes no jars.
   local directory=lib/vt-client-$version
   program "$1/$directory" "$client_modules" "${jars[@]}"
@@ -69,7 +63,7 @@ stage_client() {
 
 stage_portable_client() {
   local jars directory=lib/vt-portable-client-$version
-  mapfile -t jars < <(client_jars | sort -u)
+  mapfile -t jars < <(client_jars)
   install -Dm644 -t "$1/$directory/lib" "${jars[@]}"
   install -m755 $packaging/portable-client.sh "$1/$directory/vt"
   mkdir "$1/bin"

@@ -1,10 +1,11 @@
 package dev.vt.distribution;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.vt.cli.Cli;
 import dev.vt.cli.shell.Interrupts;
 import dev.vt.cli.shell.Shell;
-import dev.vt.distribution.command.RoleCommandLine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,7 +25,7 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * The build's training run for the client's AOT cache (JEP 514). It runs common commands against an in-process stub
+ * The build's training run for the client's AOT cache (JEP 514). It runs common commands against an in-process HTTPS
  * server, and then links every class of the client and of picocli, because the cache omits a class if one needed to
  * verify it was never linked.
  */
@@ -58,32 +59,33 @@ final class Training {
 
     private Training() {}
 
-    static int run() throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 16);
-        server.createContext("/", exchange -> {
-            boolean absent = exchange.getRequestURI().getPath().contains("nosuch");
-            byte[] body = (absent ? PROBLEM : ANSWER).getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.getResponseHeaders().add("Vt-Event-Id", "1");
-            exchange.sendResponseHeaders(absent ? 404 : 200, body.length);
-            try (OutputStream out = exchange.getResponseBody()) {
-                out.write(body);
-            }
-        });
-        server.start();
+    static int run() throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("vt-training");
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 16);
         try {
+            TrainingCertificate certificate = TrainingCertificate.createIn(directory);
+            server.setHttpsConfigurator(new HttpsConfigurator(certificate.serverContext()));
+            server.createContext("/", Training::answer);
+            server.start();
             Files.writeString(directory.resolve("vt.toml"), MANIFEST);
-            commands(directory, "http://127.0.0.1:" + server.getAddress().getPort());
-            if (Role.SERVER.isIncluded()) {
-                parseRoles();
-            }
+            commands(directory, "https://127.0.0.1:" + server.getAddress().getPort(), certificate.pemFile());
             linkAll("dev.vt.cli.Cli");
             linkAll("picocli.CommandLine");
             return 0;
         } finally {
             server.stop(0);
             delete(directory);
+        }
+    }
+
+    private static void answer(HttpExchange exchange) throws IOException {
+        boolean absent = exchange.getRequestURI().getPath().contains("nosuch");
+        byte[] body = (absent ? PROBLEM : ANSWER).getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().add("Content-Type", "application/json");
+        exchange.getResponseHeaders().add("Vt-Event-Id", "1");
+        exchange.sendResponseHeaders(absent ? 404 : 200, body.length);
+        try (OutputStream out = exchange.getResponseBody()) {
+            out.write(body);
         }
     }
 
@@ -95,10 +97,11 @@ final class Training {
         }
     }
 
-    private static void commands(Path directory, String url) {
+    private static void commands(Path directory, String url, Path caFile) {
         PrintStream quiet = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
         Map<String, String> env = new HashMap<>(Map.of("VT_SERVER", url, "VT_TOKEN", "training", "VT_ORG", "acme"));
         env.putAll(Map.of("VT_ENV", "acme", "HOME", directory.resolve("home").toString()));
+        env.put("VT_CA_FILE", caFile.toString());
         Interrupts interrupts = new Interrupts();
         Shell real = Main.shell(interrupts);
         Shell shell = new Shell(
@@ -113,7 +116,7 @@ final class Training {
                 interrupts,
                 real.roles());
         for (String command : List.of(
-                "version",
+                "--version",
                 "version --json",
                 "orgs list",
                 "orgs list --json",
@@ -144,13 +147,6 @@ final class Training {
                 "__complete orgs describe a",
                 "__complete dep")) {
             Cli.run(shell, command.split(" "));
-        }
-    }
-
-    /** The agent and the edge start with this cache too. Their commands are only parsed, not run. */
-    private static void parseRoles() {
-        for (Role role : List.of(Role.AGENT, Role.EDGE)) {
-            RoleCommandLine.parse(role.command(), List.of("run", "--data-dir", "/data", "--server", "[::1]:1"));
         }
     }
 

@@ -32,15 +32,14 @@ public final class Session {
     private @Nullable Servers servers;
     private @Nullable Target target;
     private @Nullable Labels labels;
-    private final String idempotencyKey;
+    private @Nullable String idempotencyKey;
     private boolean announced;
     private @Nullable Duration limit;
 
     public Session(Shell shell, Globals globals) {
         this.shell = shell;
         this.globals = globals;
-        String given = globals.idempotencyKey;
-        this.idempotencyKey = given == null ? shell.keys().get() : given;
+        this.idempotencyKey = globals.idempotencyKey;
     }
 
     /** Creates a session whose requests are not retried and time out after {@code limit}, for shell completion and clean-ups. */
@@ -67,13 +66,16 @@ public final class Session {
     }
 
     /** Returns the invocation's idempotency key, which stays the same across retries. */
-    public String idempotencyKey() {
+    public synchronized String idempotencyKey() {
+        if (idempotencyKey == null) {
+            idempotencyKey = shell.keys().get();
+        }
         return idempotencyKey;
     }
 
     /** Returns a derived key, for an invocation that makes several changes. */
     public String idempotencyKey(String part) {
-        return idempotencyKey + "." + part;
+        return idempotencyKey() + "." + part;
     }
 
     public Settings settings() {
@@ -192,7 +194,7 @@ public final class Session {
      * @param body a Map or Doc, or null for none
      */
     public Doc change(String method, String path, @Nullable Object body, String activity) {
-        return api().mutate(method, path, body, idempotencyKey, activity);
+        return api().mutate(method, path, body, idempotencyKey(), activity);
     }
 
     /** @return false if the user pressed Ctrl-C before or during the pause */

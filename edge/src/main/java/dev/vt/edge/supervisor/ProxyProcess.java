@@ -38,6 +38,9 @@ final class ProxyProcess implements AutoCloseable {
             "-Xms16m",
             "-Xmn6m",
             "-XX:+UseCompactObjectHeaders",
+            // Maps the JDK's class archive without copying every page.
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0",
             "-Xmx512m",
             "-XX:MaxDirectMemorySize=512m",
             "-XX:+ExitOnOutOfMemoryError",

@@ -38,6 +38,7 @@ record SandboxCommand(Path javaHome, List<Path> classPath, Path dataDir, String 
             "-XX:MaxDirectMemorySize=32m",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:+UseSerialGC",
+            "-XX:+UseCompactObjectHeaders",
             "-XX:TieredStopAtLevel=1",
             "-XX:ActiveProcessorCount=1",
             "-XX:-UsePerfData",
