@@ -81,7 +81,7 @@ step_use() {
 mebibytes() { printf '/proc/%s/smaps_rollup\n' "${@:2}" | xargs cat | awk -v field="$1:" '$1 == field { sum += $2 } END { printf "%d", sum / 1024 }'; }
 
 report() {
-  local edge postmaster name line=$1: total=0 files=0 size pids
+  local edge postmaster name line=$1: total=0 mapped=0 size pids
   edge=$(cat "$home/edge-1.pid")
   postmaster=$(find "$home/server" -name postmaster.pid -exec head -n 1 {} +)
   for name in server PostgreSQL agent edge proxy; do
@@ -93,10 +93,10 @@ report() {
       proxy) pids=$(pgrep -P "$edge") ;;
     esac
     # shellcheck disable=SC2086 # a list of numbers
-    size=$(mebibytes Pss $pids) files=$((files + $(mebibytes Pss_File $pids)))
+    size=$(mebibytes Pss $pids) mapped=$((mapped + $(mebibytes Pss_File $pids)))
     line+=" $name $size," total=$((total + size))
   done
-  echo "$line total $total MiB, of which $files are mapped files that the kernel can drop"
+  echo "$line total $total MiB, of which $mapped are mapped files that the kernel can drop"
 }
 
 step_memory() {
