@@ -7,7 +7,7 @@ public final class WaitOptions extends FollowOptions {
     @Option(names = "--wait", description = "Wait for the change to finish; the exit code reports the outcome")
     public boolean wait;
 
-    @Option(names = "--no-wait", description = "Return as soon as the change is accepted (default)")
+    @Option(names = "--no-wait", description = "Return as soon as the change is accepted")
     public boolean noWait;
 
     public boolean isRequested() {
