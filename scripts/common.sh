@@ -112,7 +112,7 @@ stale() {
 # Prints the paths of the jars that the client needs.
 client_jars() {
   local jar
-  for jar in $(tr ':' '\n' < cli/target/runtime-classpath) "$dist"/lib/{cli,distribution,logback}-*.jar; do
+  for jar in $(tr ':' '\n' < cli/target/runtime-classpath) "$dist"/lib/{cli,distribution,identity,logback}-*.jar; do
     echo "$dist/lib/${jar##*/}"
   done | LC_ALL=C sort -u
 }
