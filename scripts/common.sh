@@ -17,7 +17,7 @@ need_packages() {
   [ "$(uname -m)" = x86_64 ] || die "$(uname -m) is not supported: vt builds and runs VMs on x86-64 (amd64) only"
   for group in "$@"; do
     case "$group" in
-      build) wanted+=(maven gcc libc6-dev linux-libc-dev musl-tools make libssl-dev busybox-static git cpio zstd lz4 gzip jq xz-utils squashfs-tools-ng postgresql) ;;
+      build) wanted+=(maven gcc libc6-dev linux-libc-dev musl-tools make libssl-dev zlib1g-dev libzstd-dev busybox-static git cpio zstd lz4 gzip jq xz-utils squashfs-tools-ng postgresql) ;;
       run) wanted+=(qemu-system-x86 qemu-utils seabios ovmf crun squashfs-tools-ng e2fsprogs iproute2 curl openssl util-linux nftables wireguard-go tayga restic bubblewrap postgresql) ;;
       jdk) wanted+=(openjdk-25-jdk-headless) ;;
       install) wanted+=(mmdebstrap systemd-container nix-bin procps) ;;

@@ -7,7 +7,7 @@ out=guest/build/samples
 layout=$out/hello-$version
 mkdir -p "$out"
 if [ ! -x "$out/hello" ] || [ samples/hello/hello.c -nt "$out/hello" ]; then
-  gcc -O2 -Wall -Wextra -static -o "$out/hello" samples/hello/hello.c -lssl -lcrypto 2> "$out/gcc.log" ||
+  gcc -O2 -Wall -Wextra -static -o "$out/hello" samples/hello/hello.c -lssl -lcrypto -lz -lzstd 2> "$out/gcc.log" ||
     { cat "$out/gcc.log" >&2; echo "error: the sample does not compile" >&2; exit 1; }
   strip "$out/hello"
 fi
