@@ -266,7 +266,9 @@ class FakeHost:
         def of_scratch(connection, env, prefix, release, code, uploads):
             return self._observe(env, database.scratch_name(env, "incoming"), release, code, uploads)
 
-        def copy_tree(source, source_user, target, target_user):
+        @contextmanager
+        def copying_tree(source, source_user, target, target_user, paths=None):
+            yield
             self._service_step(f"copy {source.name}")
             for file in source.iterdir():
                 (target / file.name).write_text(file.read_text())
@@ -298,8 +300,8 @@ class FakeHost:
             typing: {"get_type_hints": functools.cache(typing.get_type_hints)},
             rewrite_tables: {"rewrite": lambda *_: rewrite_tables.Rewritten()},
             environment: {"configure": nothing, "saved": lambda _: None, "table_prefix": lambda _: "wp_"},
-            disk_space: {"require": nothing, "of_database": nothing},
-            releases: {"copy_tree": copy_tree},
+            disk_space: {"require": nothing, "of_database": nothing, "holds_databases": nothing},
+            releases: {"copying_tree": copying_tree},
             in_flight: {"drain": nothing},
             opcache: {"forget": nothing},
             caches: {"clear": self._clear_caches},

@@ -1,7 +1,7 @@
 import io
 
 import pytest
-from vtsite import sqldump
+from vtsite import scratch, sqldump
 from vtsite.errors import StepError
 from vtsite.importer import table_prefix
 
@@ -44,6 +44,15 @@ def test_the_result_does_not_depend_on_where_a_chunk_ends():
     whole = list(sqldump.split([DUMP], "site.sql"))
     for cut in range(1, len(DUMP)):
         assert list(sqldump.split([DUMP[:cut], DUMP[cut:]], "site.sql")) == whole, cut
+
+
+def test_reading_ahead_retains_the_order_and_reports_a_truncated_dump():
+    rows = [b"INSERT INTO t VALUES (%d,'%s')" % (number, b"x" * size) for number, size in enumerate([1, 1 << 17, 1 << 17, 1, 1, 1 << 17])]
+    dump, seen = b";\n".join([*rows, b"INSERT INTO t VALUES (1"]), []
+    with pytest.raises(StepError, match="is incomplete"), scratch._read_ahead(sqldump.read(io.BytesIO(dump), "site.sql")) as statements:
+        for statement in statements:
+            seen.append(statement.sql)
+    assert seen == rows
 
 
 def test_statements_know_their_line():

@@ -5,7 +5,8 @@ The new content is prepared beside the live site. The write pause covers only a 
 
 import dataclasses
 import textwrap
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -109,26 +110,32 @@ class Stage:
         for mention in self._rewritten.remaining:
             self._ctx.log(f"{mention.table}.{mention.column} still mentions the old host in {mention.rows} rows")
 
-    def copy_database(self, source: Env) -> None:
+    def copy_data(self, source: Env) -> None:
+        """Copies the database and the uploads. The dump comes first, so that every upload it refers to is copied."""
         size = disk_space.of_database(source)
         disk_space.require(disk_space.DATABASES, 2 * size, "copy the database")
         self._ctx.log(f"dumping the database of {source.label}")
         # A file instead of a pipe, so that the source's tables are locked only while they are read.
         dump = self.private_directory() / "source.sql"
         database.dump(source, dump)
-        self.load_database(dump, f"of {source.label}")
-        dump.unlink()
-        spec = environment.saved(source.id) or Spec(source)
-        self.use_database(spec.table_prefix, spec.charset, credentials.salts_of_database(source), urls(source))
+        with self._copying_uploads(source, reserved=size if disk_space.holds_databases(self._directory) else 0):
+            self.load_database(dump, f"of {source.label}")
+            dump.unlink()
+            spec = environment.saved(source.id) or Spec(source)
+            self.use_database(spec.table_prefix, spec.charset, credentials.salts_of_database(source), urls(source))
 
-    def copy_uploads(self, source: Env) -> None:
+    @contextmanager
+    def _copying_uploads(self, source: Env, reserved: int) -> Iterator[None]:
+        """`reserved` is the number of bytes that the block writes to the same file system."""
         origin = Layout(source)
         trees = {origin.uploads: self._uploads} | ({origin.persistent: self._persistent} if origin.persistent.exists() else {})
         size = sum(map(disk_space.of_tree, trees))
-        disk_space.require(self._directory, size, "copy the uploads")
+        disk_space.require(self._directory, size + reserved, "copy the uploads")
         self._ctx.log(f"copying {size >> 20} MiB of uploads")
-        for tree, copy in trees.items():
-            releases.copy_tree(tree, origin.user, files.directory(copy, 0o755, self._layout.user), self._layout.user)
+        with ExitStack() as copies:
+            for tree, copy in trees.items():
+                copies.enter_context(releases.copying_tree(tree, origin.user, files.directory(copy, 0o755, self._layout.user), self._layout.user))
+            yield
 
     def copy_release(self, source: Env) -> None:
         assert self._release_id
@@ -240,9 +247,7 @@ def replace_content(ctx: Context, source: Env, release_id: str | None = None, ch
     """Replaces the database and uploads with copies of the source's. With `release_id`, also copies its current release."""
 
     def prepare(stage: Stage) -> None:
-        # The database comes first, so that every upload it refers to is copied.
-        stage.copy_database(source)
-        stage.copy_uploads(source)
+        stage.copy_data(source)
         if release_id:
             stage.copy_release(source)
 

@@ -21,6 +21,11 @@ def require(directory: Path, size: int, purpose: str) -> None:
         raise StepError("disk_full", message, "free disk space on the host or enlarge its disk, then try again")
 
 
+def holds_databases(directory: Path) -> bool:
+    """Whether the directory is on MariaDB's file system."""
+    return directory.stat().st_dev == DATABASES.stat().st_dev
+
+
 def of_tree(directory: Path) -> int:
     # du fails when a file is deleted meanwhile, but still prints the total.
     total = process.run(["du", "--summarize", "--block-size=1", directory], check=False).stdout.split()

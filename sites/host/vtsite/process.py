@@ -4,7 +4,7 @@ import os
 import pwd
 import signal
 import subprocess
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -42,12 +42,36 @@ def run(
     with spawn(argv, user, cwd=cwd, env=env, stdin=stdin if data is None else subprocess.PIPE, stdout=stdout, stderr=subprocess.PIPE) as child:
         try:
             output, errors = child.communicate(data, timeout)
-        except subprocess.TimeoutExpired:
-            raise StepError("command_timeout", f"{Path(argv[0]).name} did not finish within {timeout:g} seconds") from None
+        except subprocess.TimeoutExpired as expired:
+            raise _timed_out(argv, expired) from None
     completed = Completed(child.returncode, (output or b"").decode(errors="replace"), errors.decode(errors="replace"))
     if check and completed.returncode != 0:
         raise failure(argv, completed.returncode, completed.stderr or completed.stdout)
     return completed
+
+
+@contextmanager
+def background(
+    argv: Argv,
+    user: str,
+    timeout: float,
+    *,
+    accepted: Collection[int] = (0,),
+    stdin: Stream = subprocess.DEVNULL,
+    stdout: Stream = subprocess.DEVNULL,
+) -> Iterator[None]:
+    """Runs a program concurrently with the block. Leaving the block waits for it and raises as `run` does; an exception kills it."""
+    # Not a pipe, which would block the program once it is full.
+    with open(os.memfd_create("errors"), "w+b") as errors:
+        with spawn(argv, user, stdin=stdin, stdout=stdout, stderr=errors) as child:
+            yield
+            try:
+                child.wait(timeout)
+            except subprocess.TimeoutExpired as expired:
+                raise _timed_out(argv, expired) from None
+        if child.returncode not in accepted:
+            errors.seek(0)
+            raise failure(argv, child.returncode, errors.read().decode(errors="replace"))
 
 
 @contextmanager
@@ -84,3 +108,7 @@ def failure(argv: Argv, returncode: int, output: str) -> StepError:
     if mentions_full_disk(output):
         return disk_full()
     return StepError("command_failed", f"{Path(argv[0]).name} exited with status {returncode}: {output.strip()[-MAX_ERROR_CHARACTERS:]}")
+
+
+def _timed_out(argv: Argv, expired: subprocess.TimeoutExpired) -> StepError:
+    return StepError("command_timeout", f"{Path(argv[0]).name} did not finish within {expired.timeout:g} seconds")

@@ -1,7 +1,9 @@
 """Release directories, and the `current` link that selects the one that visitors get."""
 
+import fcntl
 import os
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from vtsite import files, opcache, process
@@ -11,6 +13,9 @@ from vtsite.model import Env
 
 RETAINED_RELEASES = 5
 COPY_TIMEOUT_SECONDS = 6 * 3600
+# Larger than the defaults of 10 KiB and 64 KiB, to save system calls and context switches.
+_TAR_RECORD = "--record-size=256K"
+_PIPE_BYTES = 1 << 20
 
 
 def current(env: Env) -> str | None:
@@ -47,18 +52,26 @@ def copy(env: Env, release_id: str, source: Env | None = None, source_release: s
 
 def copy_tree(source: Path, source_user: str, target: Path, target_user: str, paths: Collection[str] = (".",)) -> None:
     """Copies a directory's content into another. Each side runs as its own user, so neither can reach the other's files through a link."""
-    pack = ["tar", "--create", "--warning=no-file-changed", "--warning=no-file-removed", "--directory", str(source), "--", *paths]
-    unpack = ["tar", "--extract", "--no-overwrite-dir", "--directory", str(target)]
+    with copying_tree(source, source_user, target, target_user, paths):
+        pass
+
+
+@contextmanager
+def copying_tree(source: Path, source_user: str, target: Path, target_user: str, paths: Collection[str] = (".",)) -> Iterator[None]:
+    """Runs `copy_tree` concurrently with the block. Leaving the block waits for the copy; an exception stops it."""
+    pack = ["tar", "--create", _TAR_RECORD, "--warning=no-file-changed", "--warning=no-file-removed", "--directory", str(source), "--", *paths]
+    unpack = ["tar", "--extract", _TAR_RECORD, "--read-full-records", "--no-overwrite-dir", "--directory", str(target)]
     read_end, write_end = os.pipe()
-    with open(read_end, "rb") as reader, open(write_end, "wb") as writer, open(os.memfd_create("errors"), "w+b") as errors:
-        with process.spawn(pack, source_user, stdout=writer, stderr=errors) as packer:
-            writer.close()
-            process.run(unpack, target_user, timeout=COPY_TIMEOUT_SECONDS, stdin=reader)
-            reader.read()
+    with open(read_end, "rb") as reader, open(write_end, "wb") as writer:
+        # A host may limit the size of pipes.
+        with suppress(PermissionError):
+            fcntl.fcntl(writer, fcntl.F_SETPIPE_SZ, _PIPE_BYTES)
         # Status 1 means that a file changed while it was read, which is normal on a live site.
-        if packer.returncode not in (0, 1):
-            errors.seek(0)
-            raise process.failure(pack, packer.returncode, errors.read().decode(errors="replace"))
+        with process.background(pack, source_user, COPY_TIMEOUT_SECONDS, accepted=(0, 1), stdout=writer):
+            writer.close()
+            with process.background(unpack, target_user, COPY_TIMEOUT_SECONDS, stdin=reader):
+                yield
+            reader.read()
 
 
 def activate(env: Env, release_id: str) -> None:

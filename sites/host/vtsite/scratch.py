@@ -5,6 +5,7 @@ RENAME TABLE, which MariaDB applies completely or not at all, even in a crash.
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -22,6 +23,7 @@ from vtsite.model import Env
 # This table moves with the others, so its place shows whether the exchange has happened.
 _MARKER = "_vt_exchanged"
 _COMMIT_BYTES = 1 << 19
+_READ_AHEAD_BYTES = 1 << 16
 _PROGRESS_BYTES = 100 << 20
 _LOCK_WAIT_SECONDS = 60
 _TABLE_FULL = 1114
@@ -61,11 +63,11 @@ def load(env: Env, dump: Path, name: str, log: Callable[[str], None], warn: Call
     """Loads a dump into an empty scratch database as the environment's user. Returns the definitions for `exchange` to create."""
     discard(env)
     database.create(_incoming(env))
-    with connect(env) as connection, decompressed(dump, name) as source:
+    with connect(env) as connection, decompressed(dump, name) as source, _read_ahead(sqldump.read(source, name)) as statements:
         execute(connection, "SET SESSION sql_mode = 'NO_AUTO_VALUE_ON_ZERO', autocommit = 0")
         loaded = committed = 0
         garbled = False
-        for statement in sqldump.read(source, name):
+        for statement in statements:
             try:
                 connection.query(statement.sql)
             except pymysql.MySQLError as error:
@@ -124,6 +126,25 @@ def exchange_back(env: Env, definitions: Sequence[Definition]) -> None:
 def discard(env: Env) -> None:
     database.drop(_incoming(env))
     database.drop(_outgoing(env))
+
+
+@contextmanager
+def _read_ahead(statements: Iterator[sqldump.Statement]) -> Iterator[Iterator[sqldump.Statement]]:
+    """A second thread decompresses and parses the next statement while MariaDB executes the current one."""
+
+    def read() -> sqldump.Statement | None:
+        return next(statements, None)
+
+    def ahead() -> Iterator[sqldump.Statement]:
+        statement = read()
+        while statement:
+            # For a short statement, the handover to the thread takes longer than parsing.
+            following = reader.submit(read) if len(statement.sql) > _READ_AHEAD_BYTES else None
+            yield statement
+            statement = following.result() if following else read()
+
+    with ThreadPoolExecutor(1) as reader:
+        yield ahead()
 
 
 def _replaced_characters(connection: "pymysql.Connection[Any]") -> bool:

@@ -149,8 +149,7 @@ def _replace(ctx: Context, params: Params) -> None:
     def prepare(stage: content.Stage) -> None:
         observed = _recheck(ctx, params)
         _require_confirmed(ctx, params, observed.baseline, observed.target)
-        stage.copy_database(ctx.source)
-        stage.copy_uploads(ctx.source)
+        stage.copy_data(ctx.source)
         _build(ctx, params, observed)
         # The target's new baseline is taken before visitors can write to it.
         with scratch.connect(ctx.env) as connection:
