@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # ./dev bench sites [MEGABYTES...]: on the hosts of e2e/sites.sh, the time to create a site, the rate of cached pages beside a static file
-# of the same nginx, and the time and memory to clone a site of each size (default: 1000 and 10000; four fifths uploads, one fifth database).
+# of the same nginx, and the time and memory to clone a site of each size (default: 1000 and 10000; four fifths uploads, one fifth database)
+# beside the same copy with cp, mariadb-dump and mariadb.
 # shellcheck disable=SC2154 # e2e/sites.sh sets the variables
 set -euo pipefail
 sizes=("$@")
@@ -51,10 +52,34 @@ grow() {
 # The resident memory of the running steps with their child processes, in MB.
 step_memory() { on_site_host ps -eo rss=,cgroup:200= | awk '/vt-step-/ { kb += $1 } END { print int(kb / 1000) }'; }
 
+# timed LABEL SCRIPT: runs a script on the site host, and prints how long it took.
+timed() {
+  local started=${EPOCHREALTIME/./} tenths
+  on_site_host bash -o pipefail -ec "$2" >&2 || fail "$1 failed"
+  tenths=$(((${EPOCHREALTIME/./} - started) / 100000))
+  printf '%s %d.%d s' "$1" $((tenths / 10)) $((tenths % 10))
+}
+
+# copy_by_hand SIZE: Debian has no WP-CLI, so one UPDATE stands in for `wp search-replace`. It is a lower bound: it visits only the large
+# table, and leaves the lengths in serialized values wrong.
+copy_by_hand() {
+  local root database old started=$SECONDS files rows urls flush
+  root=$(site_root) old=$(site_field bench .url)
+  database=$(on_site_host stat -Lc %U "$root/current")
+  files=$(timed 'cp -a' "mkdir -m 700 /srv/peer; cp -a $root/current/. /srv/peer/code; cp -a $root/shared/uploads /srv/peer; chown -R nobody: /srv/peer")
+  rows=$(timed 'mariadb-dump | mariadb' "mariadb -e 'CREATE DATABASE peer'; mariadb-dump --single-transaction $database | mariadb peer")
+  urls=$(timed UPDATE "mariadb peer -e \"UPDATE wp_bench SET value = REPLACE(value, '$old', 'http://peer.example.test') WHERE value LIKE '%$old%'\"")
+  flush=$(timed sync 'sync --file-system /srv/peer')
+  report "copy $1 MB by hand: $((SECONDS - started)) s ($files, $rows, $urls, $flush)"
+  on_site_host sh -ec 'rm -r /srv/peer; mariadb -e "DROP DATABASE peer"'
+}
+
 step_bench_clone() {
   local size previous=0 started client peak memory
   for size in "${sizes[@]}"; do
     grow "$previous" "$size"
+    sync
+    copy_by_hand "$size"
     sync
     previous=$size started=$SECONDS peak=0
     operator sites envs create "bench/copy-$size" --wait >"$work/clone" 2>&1 &
