@@ -155,7 +155,13 @@ public final class Session {
 
     private ApiClient connect(ApiClient.TokenSource token) {
         return new ApiClient(new ApiClient.Connection(
-                servers(), token, timeout(), trust(), globals.debug ? shell.err() : null, shell.interrupts()));
+                servers(),
+                token,
+                timeout(),
+                trust(),
+                globals.debug ? shell.err() : null,
+                shell.err()::println,
+                shell.interrupts()));
     }
 
     /** Tells the user about a choice that vt made. Silent for JSON output and during shell completion. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ApiClient {
     private static final int TRIES = 4;
+    private static final int MAX_LIST_ITEMS = 10_000;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     /** With several servers, a dead or paused one must not delay every command for long. */
     private static final Duration FAILOVER_CONNECT_TIMEOUT = Duration.ofMillis(2500);
@@ -66,6 +68,7 @@ public final class ApiClient {
             Duration timeout,
             @Nullable SSLContext tls,
             @Nullable PrintStream debug,
+            Consumer<String> warnings,
             Interrupts interrupts) {}
 
     /** Supplies the bearer token of each request, or null for public endpoints only. */
@@ -134,7 +137,7 @@ public final class ApiClient {
         return call("GET", path, null, null, null, true, activity);
     }
 
-    /** Fetches all pages of a list, up to 10,000 items. */
+    /** Fetches all pages of a list, and warns if it has more than {@link #MAX_LIST_ITEMS}. */
     public List<Doc> list(String path, String activity) {
         List<Doc> items = new ArrayList<>();
         String cursor = "";
@@ -142,7 +145,12 @@ public final class ApiClient {
             Doc content = get(path(path, "limit", "200", "cursor", cursor), activity);
             items.addAll(content.list("items"));
             cursor = content.str("next_cursor");
-        } while (!cursor.isEmpty() && items.size() < 10_000);
+        } while (!cursor.isEmpty() && items.size() < MAX_LIST_ITEMS);
+        if (!cursor.isEmpty()) {
+            connection
+                    .warnings()
+                    .accept("warning: the list is incomplete; only its first " + items.size() + " items were read");
+        }
         return items;
     }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class SeveralServersTest {
     private final List<HttpServer> running = new ArrayList<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     @AfterEach
     void stop() {
@@ -89,9 +90,21 @@ class SeveralServersTest {
         assertThat(api.get("/v1/version", "asking").str("name")).isEqualTo("b");
     }
 
-    private static ApiClient client(String servers) {
+    @Test
+    void aListThatIsCutShortHasAWarning() throws IOException {
+        String items = "{\"items\": [" + "{},".repeat(4999) + "{}], ";
+        assertThat(client(server("a", 200, items + "\"next_cursor\": null}")).list("/v1/ipam", "asking"))
+                .hasSize(5000);
+        assertThat(warnings).isEmpty();
+        assertThat(client(server("b", 200, items + "\"next_cursor\": \"more\"}"))
+                        .list("/v1/ipam", "asking"))
+                .hasSize(10_000);
+        assertThat(warnings).containsExactly("warning: the list is incomplete; only its first 10000 items were read");
+    }
+
+    private ApiClient client(String servers) {
         return new ApiClient(new ApiClient.Connection(
-                Servers.of(servers), () -> null, Duration.ofSeconds(10), null, null, new Interrupts()));
+                Servers.of(servers), () -> null, Duration.ofSeconds(10), null, null, warnings::add, new Interrupts()));
     }
 
     private String server(String name, int status, String answer) throws IOException {
