@@ -33,6 +33,23 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/EnvMutation" }
         "201": { $ref: "#/components/responses/EnvMutation" }
+  /v1/orgs/{org_id}/envs:
+    get:
+      operationId: envs.list_in_org
+      summary: List the environments of all apps of an org
+      responses:
+        "200":
+          description: One page of results
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  items:
+                    type: array
+                    items: { $ref: "#/components/schemas/Env" }
+                  next_cursor: { $ref: "#/components/schemas/NextCursor" }
+                required: [items, next_cursor]
   /v1/orgs/{org_id}/envs/{env_id}:
     get:
       operationId: envs.get

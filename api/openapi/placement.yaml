@@ -60,6 +60,21 @@ paths:
           content:
             application/json:
               schema: { $ref: "#/components/schemas/EnvStatus" }
+  /v1/orgs/{org_id}/env-statuses:
+    get:
+      operationId: envs.statuses
+      summary: List the status of all environments of an org
+      responses:
+        "200":
+          description: A page of environments with their process types
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items, next_cursor]
+                properties:
+                  items: { type: array, items: { $ref: "#/components/schemas/EnvStatus" } }
+                  next_cursor: { $ref: "#/components/schemas/NextCursor" }
 components:
   responses:
     InstanceMutation:
@@ -230,6 +245,7 @@ components:
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         resource_version: { type: integer, minimum: 1 }
+        last_deploy_at: { type: string, format: date-time, description: When its latest deploy was created; absent if it has none. }
         desired:
           type: object
           required: [processes]

@@ -53,6 +53,23 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/RouteMutation" }
         "201": { $ref: "#/components/responses/RouteMutation" }
+  /v1/orgs/{org_id}/routes:
+    get:
+      operationId: routes.list_in_org
+      summary: List the routes of all environments of an org
+      responses:
+        "200":
+          description: One page of results
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  items:
+                    type: array
+                    items: { $ref: "#/components/schemas/Route" }
+                  next_cursor: { $ref: "#/components/schemas/NextCursor" }
+                required: [items, next_cursor]
   /v1/orgs/{org_id}/envs/{env_id}/endpoints:
     get:
       operationId: endpoints.list

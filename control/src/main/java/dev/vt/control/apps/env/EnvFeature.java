@@ -77,6 +77,7 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
                         call -> all().equal("app_id", app(call).id()),
                         "name",
                         "include_deleted"),
+                listInOrg("List the environments of all apps of an org", "/v1/orgs/{org_id}/envs", READ),
                 create("Create an environment", PATH, WRITE, Create.class, this::onCreate),
                 get("Get an environment", ITEM, READ),
                 update(

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Edit;
+import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.quota.Dimension;
@@ -82,6 +83,12 @@ public final class Envs extends ResourceQueries<Env> {
                 .map((row, context) -> out.put(row.getString("id"), row.getInt("log_days")))
                 .list());
         return out;
+    }
+
+    /** Returns one page of the org's environments that the caller may see. */
+    public ListQuery.Rows<Env> page(Call call) {
+        return state.read(handle ->
+                ListQuery.of("envs").in(call.org()).live().rows(call, handle, (row, context) -> Env.of(row), Env::id));
     }
 
     /** Returns the ids among {@code ids} that belong to deleted environments. */

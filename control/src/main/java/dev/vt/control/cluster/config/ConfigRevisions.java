@@ -1,9 +1,7 @@
 package dev.vt.control.cluster.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
@@ -39,11 +37,10 @@ final class ConfigRevisions {
     }
 
     /** Reads only the document, because at start-up the view may still have the columns of an earlier release. */
-    static Optional<JsonNode> newestDocument(Handle handle) {
+    static Optional<String> newestDocument(Handle handle) {
         return handle.createQuery("SELECT document FROM config_revisions ORDER BY revision DESC LIMIT 1")
                 .mapTo(String.class)
-                .findOne()
-                .map(Json::parse);
+                .findOne();
     }
 
     private static Optional<ConfigRevision> newest(Handle handle) {

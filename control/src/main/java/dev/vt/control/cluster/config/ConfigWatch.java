@@ -4,6 +4,7 @@ import dev.vt.control.framework.resource.LogWatch;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.EventFilter;
 import dev.vt.eventlog.EventReader;
+import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +27,11 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
      * @param revision 0 if the configuration was never set
      */
     record Active(long revision, ClusterConfig config) {}
+
+    private record Parsed(String document, ClusterConfig config) {}
+
+    /** Every node plan and every scheduler pass calls {@link #asOf}, and parsing costs more than the query. */
+    private static volatile @Nullable Parsed lastParsed;
 
     private final ConfigRevisions revisions;
     private final LogWatch watch;
@@ -67,7 +73,16 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
      * with the same configuration.
      */
     public static ClusterConfig asOf(Handle tx) {
-        return ConfigRevisions.newestDocument(tx).map(ConfigSchema::lenient).orElse(ClusterConfig.DEFAULT);
+        return ConfigRevisions.newestDocument(tx).map(ConfigWatch::parse).orElse(ClusterConfig.DEFAULT);
+    }
+
+    private static ClusterConfig parse(String document) {
+        Parsed parsed = lastParsed;
+        if (parsed == null || !parsed.document().equals(document)) {
+            parsed = new Parsed(document, ConfigSchema.lenient(Json.parse(document)));
+            lastParsed = parsed;
+        }
+        return parsed.config();
     }
 
     Active active() {

@@ -45,18 +45,21 @@ public final class EnvMembers {
         return envIds.isEmpty()
                 ? List.of()
                 : handle.createQuery("""
-                                SELECT d.*, s.status FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                                WHERE d.env_id IN (<envs>) AND NOT d.finished ORDER BY d.id""")
-                        .bindList("envs", envIds)
+                                SELECT d.id, d.env_id, d.task_id, d.process_type, d.overlay_ipv6, d.desired_state, d.release_id, d.env_name, s.status
+                                FROM instances_desired d JOIN instances_status s ON s.id = d.id
+                                WHERE d.env_id = ANY(:envs) AND NOT d.finished ORDER BY d.id""")
+                        .bindArray("envs", String.class, envIds)
                         .map((row, context) -> placed(handle, row))
                         .list();
     }
 
-    /** Returns the environment of an instance. */
-    public Optional<String> envOf(Handle handle, String instanceId) {
-        return handle.createQuery("SELECT env_id FROM instances_desired WHERE id = :id")
+    /** Where an instance runs or ran. */
+    public record Location(String envId, String nodeId) {}
+
+    public Optional<Location> locate(Handle handle, String instanceId) {
+        return handle.createQuery("SELECT env_id, node_id FROM instances_desired WHERE id = :id")
                 .bind("id", instanceId)
-                .mapTo(String.class)
+                .map((row, context) -> new Location(row.getString("env_id"), row.getString("node_id")))
                 .findOne();
     }
 

@@ -63,13 +63,12 @@ public final class GroupReader {
         this.defaultStrategy = defaultStrategy;
     }
 
-    /** @param envId empty for all environments */
-    public Groups read(Handle handle, String envId, Policies policies) {
-        Map<GroupKey, List<InstanceView>> instances = instances(handle, envId);
-        Map<GroupKey, List<Failed>> failures = failures(handle, envId);
+    public Groups read(Handle handle, EnvSelection envs, Policies policies) {
+        Map<GroupKey, List<InstanceView>> instances = instances(handle, envs);
+        Map<GroupKey, List<Failed>> failures = failures(handle, envs);
         List<GroupView> groups = new ArrayList<>();
         Map<GroupKey, GroupFacts> facts = new HashMap<>();
-        for (GroupRow row : groups(handle, envId)) {
+        for (GroupRow row : groups(handle, envs)) {
             GroupKey key = row.facts.key();
             List<InstanceView> members = instances.getOrDefault(key, List.of());
             if (row.envDeleted && members.isEmpty()) {
@@ -81,13 +80,12 @@ public final class GroupReader {
         return new Groups(groups, facts);
     }
 
-    /** Maps each volume that an instance of another environment holds to that instance. */
-    public static Map<String, String> volumeHoldersOutside(Handle handle, String envId) {
+    /** Maps each volume that an instance outside these environments holds to that instance. */
+    public static Map<String, String> volumeHoldersOutside(Handle handle, EnvSelection envs) {
         Map<String, String> holders = new HashMap<>();
-        handle.createQuery("""
+        envs.bind(handle.createQuery("""
                         SELECT d.id, d.mounts FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                        WHERE NOT d.finished AND d.mounts <> '[]' AND d.env_id <> :env AND s.status <> 'stopped'""")
-                .bind("env", envId)
+                        WHERE NOT d.finished AND d.mounts <> '[]' AND d.env_id <> ALL(:envs) AND s.status <> 'stopped'"""))
                 .map((row, context) -> Map.entry(row.getString("id"), mountIds(row)))
                 .forEach(instance -> instance.getValue().forEach(volume -> holders.put(volume, instance.getKey())));
         return holders;
@@ -99,13 +97,12 @@ public final class GroupReader {
                 .toList();
     }
 
-    private List<GroupRow> groups(Handle handle, String envId) {
-        Map<String, List<WorkloadSpec.Mount>> mounts = volumes.mounts(handle, envId);
-        return handle.createQuery("""
+    private List<GroupRow> groups(Handle handle, EnvSelection envs) {
+        Map<String, List<WorkloadSpec.Mount>> mounts = volumes.mounts(handle, envs);
+        return envs.bind(handle.createQuery("""
                         SELECT g.*, e.org_id, e.project_id, e.app_id, e.priority, e.deleted
                         FROM groups g JOIN env_placement e ON e.env_id = g.env_id
-                        WHERE :env = '' OR g.env_id = :env ORDER BY g.env_id, g.process_type""")
-                .bind("env", envId)
+                        WHERE :all OR g.env_id = ANY(:envs) ORDER BY g.env_id, g.process_type"""))
                 .map((row, context) -> groupRow(row, mounts))
                 .list();
     }
@@ -221,13 +218,12 @@ public final class GroupReader {
                 null);
     }
 
-    private static Map<GroupKey, List<InstanceView>> instances(Handle handle, String envId) {
+    private static Map<GroupKey, List<InstanceView>> instances(Handle handle, EnvSelection envs) {
         Map<GroupKey, List<InstanceView>> out = new HashMap<>();
-        handle.createQuery("""
+        envs.bind(handle.createQuery("""
                         SELECT d.*, s.status, s.reason_code AS status_reason, s.first_ready_at, s.ready_since, s.exit_code
                         FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                        WHERE NOT d.finished AND d.task_id IS NULL AND (:env = '' OR d.env_id = :env) ORDER BY d.id""")
-                .bind("env", envId)
+                        WHERE NOT d.finished AND d.task_id IS NULL AND (:all OR d.env_id = ANY(:envs)) ORDER BY d.id"""))
                 .map((row, context) ->
                         Map.entry(new GroupKey(row.getString("env_id"), row.getString("process_type")), instance(row)))
                 .forEach(entry -> out.computeIfAbsent(entry.getKey(), key -> new ArrayList<>())
@@ -259,17 +255,16 @@ public final class GroupReader {
 
     private record Failed(String instanceId, String nodeId, String specHash, Instant at, String reason) {}
 
-    private static Map<GroupKey, List<Failed>> failures(Handle handle, String envId) {
+    private static Map<GroupKey, List<Failed>> failures(Handle handle, EnvSelection envs) {
         Map<GroupKey, List<Failed>> out = new HashMap<>();
-        handle.createQuery("""
+        envs.bind(handle.createQuery("""
                         SELECT d.env_id, d.process_type, d.id, d.node_id, d.group_spec_hash, d.desired_since, s.reason_code
                         FROM instances_desired d
                           JOIN instances_status s ON s.id = d.id
                           JOIN groups g ON g.env_id = d.env_id AND g.process_type = d.process_type
                             AND g.spec_hash = d.group_spec_hash AND d.desired_since >= g.settled_at
-                        WHERE d.desired_reason = :reason AND (:env = '' OR d.env_id = :env) ORDER BY d.desired_since, d.id""")
+                        WHERE d.desired_reason = :reason AND (:all OR d.env_id = ANY(:envs)) ORDER BY d.desired_since, d.id"""))
                 .bind("reason", Reasons.INSTANCE_FAILED)
-                .bind("env", envId)
                 .map((row, context) -> Map.entry(
                         new GroupKey(row.getString(1), row.getString(2)),
                         new Failed(

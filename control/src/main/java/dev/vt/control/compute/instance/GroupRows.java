@@ -314,7 +314,10 @@ final class GroupRows {
 
     private List<GroupSpecHash.Attachment> attachments(StoredEvent event, Handle tx, String processType) {
         String envId = String.valueOf(envId(event));
-        return volumes.mounts(tx, envId).getOrDefault(envId + "/" + processType, List.of()).stream()
+        return volumes
+                .mounts(tx, EnvSelection.of(Set.of(envId)))
+                .getOrDefault(envId + "/" + processType, List.of())
+                .stream()
                 .map(mount -> new GroupSpecHash.Attachment(mount.volumeId(), mount.path(), mount.readOnly()))
                 .toList();
     }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
@@ -40,7 +41,7 @@ public final class ScheduledProcesses {
     private static final String SELECT = """
             SELECT e.org_id, e.project_id, e.app_id, g.env_id, g.process_type, g.release_id, g.env_name
             FROM groups g JOIN env_placement e ON e.env_id = g.env_id
-            WHERE g.release_id IS NOT NULL AND NOT e.deleted AND (:env = '' OR g.env_id = :env)
+            WHERE g.release_id IS NOT NULL AND NOT e.deleted AND (:all OR g.env_id = ANY(:envs))
             ORDER BY g.env_id, g.process_type""";
 
     private final StateReader state;
@@ -52,14 +53,18 @@ public final class ScheduledProcesses {
     }
 
     public List<Entry> all() {
-        return of("");
+        return of(EnvSelection.ALL);
     }
 
     /** Sorted by process type. */
     public List<Entry> of(String envId) {
+        return of(EnvSelection.of(Set.of(envId)));
+    }
+
+    public List<Entry> of(EnvSelection envs) {
         return state.read(handle -> {
             List<Scheduled> scheduled =
-                    handle.createQuery(SELECT).bind("env", envId).map((row, context) -> row(row)).list().stream()
+                    envs.bind(handle.createQuery(SELECT)).map((row, context) -> row(row)).list().stream()
                             .flatMap(row -> scheduled(handle, row).stream())
                             .toList();
             Map<String, Instant> deployedAt = DesiredReleases.setAt(

@@ -8,6 +8,8 @@ import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.scheduler.view.PooledMemory;
 import dev.vt.scheduler.view.Resources;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,9 @@ public final class SleepPools {
         this.processes = processes;
     }
 
-    private record Member(String id, String nodeId, long bytes, String releaseId, String envName, String processType) {}
+    private record Member(String id, String nodeId, long bytes) {}
+
+    private record ProcessKey(String releaseId, String envName, String processType) {}
 
     /** Returns the ids of the instances that may sleep. */
     public Set<String> instanceIds(Handle handle) {
@@ -54,26 +58,44 @@ public final class SleepPools {
                 .orElse(PooledMemory.UNSHARED);
     }
 
-    /** @param nodeId empty for all nodes */
+    /**
+     * Every status of an environment calls this, so it reads rows of instances only for the releases that sleep.
+     *
+     * @param nodeId empty for all nodes
+     */
     private Stream<Member> members(Handle handle, String nodeId) {
+        Set<ProcessKey> sleeping =
+                handle.createQuery("""
+                        SELECT DISTINCT release_id, env_name, process_type FROM instances_desired
+                        WHERE NOT finished AND task_id IS NULL AND (:node = '' OR node_id = :node)""").bind("node", nodeId).map((row, context) -> process(row)).list().stream()
+                        .filter(process -> processes
+                                .find(handle, process.releaseId(), process.envName(), process.processType())
+                                .filter(found -> found.process().sleepAfterSeconds() > 0)
+                                .isPresent())
+                        .collect(Collectors.toSet());
+        if (sleeping.isEmpty()) {
+            return Stream.empty();
+        }
         return handle
                 .createQuery("""
                         SELECT id, d.node_id, d.memory_bytes + d.overhead_bytes, d.release_id, d.env_name, d.process_type
                         FROM instances_desired d JOIN instances_status s USING (id)
-                        WHERE NOT d.finished AND d.task_id IS NULL AND s.status <> 'stopped' AND (:node = '' OR d.node_id = :node)""")
+                        WHERE NOT d.finished AND d.task_id IS NULL AND s.status <> 'stopped' AND (:node = '' OR d.node_id = :node)
+                          AND d.release_id = ANY(:releases)""")
                 .bind("node", nodeId)
-                .map((row, context) -> new Member(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getLong(3),
-                        row.getString(4),
-                        row.getString(5),
-                        row.getString(6)))
+                .bindArray(
+                        "releases",
+                        String.class,
+                        sleeping.stream().map(ProcessKey::releaseId).toList())
+                .map((row, context) ->
+                        Map.entry(process(row), new Member(row.getString(1), row.getString(2), row.getLong(3))))
                 .list()
                 .stream()
-                .filter(member -> processes
-                        .find(handle, member.releaseId(), member.envName(), member.processType())
-                        .filter(found -> found.process().sleepAfterSeconds() > 0)
-                        .isPresent());
+                .filter(member -> sleeping.contains(member.getKey()))
+                .map(Map.Entry::getValue);
+    }
+
+    private static ProcessKey process(ResultSet row) throws SQLException {
+        return new ProcessKey(row.getString("release_id"), row.getString("env_name"), row.getString("process_type"));
     }
 }

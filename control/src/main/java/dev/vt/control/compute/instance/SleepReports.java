@@ -5,7 +5,10 @@ import dev.vt.api.node.SleepStatus;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.Json;
+import dev.vt.scheduler.view.GroupKey;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -35,19 +38,28 @@ public final class SleepReports {
                 .flatMap(reported -> parse(reported.path("sleep")));
     }
 
-    /** Counts the sleeping instances of an environment by process type. */
-    public Map<String, Long> sleeping(String envId) {
+    /** Counts the sleeping instances of environments by group. */
+    public Map<GroupKey, Long> sleeping(EnvSelection envs) {
+        List<String> maySleep = heartbeats.responsiveNodes().stream()
+                .flatMap(node -> heartbeats.last(node).stream())
+                .flatMap(last -> last.observed().path("instances").valueStream())
+                .filter(reported -> reported.has("sleep"))
+                .map(reported -> reported.path("instance_id").asText())
+                .toList();
         return state
-                .read(handle -> handle.createQuery(
-                                "SELECT * FROM " + Instance.FROM + " WHERE env_id = :env AND status = 'ready'")
-                        .bind("env", envId)
+                .read(handle -> envs.bind(handle.createQuery("SELECT * FROM " + Instance.FROM
+                                + " WHERE (:all OR env_id = ANY(:envs)) AND status = 'ready' AND id = ANY(:ids)"))
+                        .bindArray("ids", String.class, maySleep)
                         .map((row, context) -> Instance.of(row))
                         .list())
                 .stream()
                 .filter(instance -> of(instance)
                         .filter(sleep -> sleep.state() == SleepStatus.State.SLEEPING)
                         .isPresent())
-                .collect(Collectors.groupingBy(Instance::processType, Collectors.counting()));
+                .collect(Collectors.groupingBy(
+                        instance -> new GroupKey(
+                                Objects.requireNonNull(instance.row().envId()), instance.processType()),
+                        Collectors.counting()));
     }
 
     private static Optional<SleepStatus> parse(JsonNode reported) {

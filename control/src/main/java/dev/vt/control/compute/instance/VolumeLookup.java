@@ -22,12 +22,8 @@ public interface VolumeLookup {
     /** Returns the live volumes that are attached, sorted by id. */
     List<Attached> attached(Handle handle);
 
-    /**
-     * Returns the mounts of each process type, sorted by volume id, under the key {@code <env id>/<process type>}.
-     *
-     * @param envId empty for all environments
-     */
-    Map<String, List<WorkloadSpec.Mount>> mounts(Handle handle, String envId);
+    /** Returns the mounts of each process type, sorted by volume id, under the key {@code <env id>/<process type>}. */
+    Map<String, List<WorkloadSpec.Mount>> mounts(Handle handle, EnvSelection envs);
 
     /** Returns the process type of an attachment, even if the attachment is deleted. */
     Optional<String> processType(Handle handle, String attachmentId);

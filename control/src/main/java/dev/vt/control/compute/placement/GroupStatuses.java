@@ -1,5 +1,6 @@
 package dev.vt.control.compute.placement;
 
+import dev.vt.control.compute.instance.EnvSelection;
 import dev.vt.control.compute.instance.GroupFacts;
 import dev.vt.control.compute.instance.StartChecks;
 import dev.vt.control.compute.policy.SchedulerSettings;
@@ -25,6 +26,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +55,12 @@ public final class GroupStatuses {
     /** Returns the statuses sorted by process type. Omits groups that have neither a spec nor instances. */
     public List<GroupStatus> ofEnv(String envId) {
         return state.read(handle -> of(handle, snapshots.env(handle, envId)));
+    }
+
+    /** Like {@link #ofEnv}, by environment id. The nodes are read once for all of them. */
+    public Map<String, List<GroupStatus>> ofEnvs(Set<String> envIds) {
+        return state.read(handle -> of(handle, snapshots.read(handle, EnvSelection.of(envIds)))).stream()
+                .collect(Collectors.groupingBy(status -> status.key().envId()));
     }
 
     public List<GroupStatus> of(Handle handle, PlannerInput input) {

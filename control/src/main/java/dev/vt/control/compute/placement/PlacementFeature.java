@@ -98,7 +98,7 @@ public final class PlacementFeature implements Feature {
         this.regions = new WorkloadRegions(state, snapshots, settings);
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);
-        this.handlers = new PlacementHandlers(envs, statuses, scheduled, sleep);
+        this.handlers = new PlacementHandlers(state, envs, statuses, scheduled, sleep, deployLookup);
         this.instanceHandlers = new InstanceHandlers(mutations, state, envs, instances, sleep);
         this.addresses = new IpamHandlers(mutations, state, new AddressLeaks(state, heartbeats), clock);
         this.scheduler = new SchedulerReconciler(state, snapshots, system, clock, ids, settings, memory);

@@ -2,6 +2,7 @@ package dev.vt.control.compute.placement;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.compute.instance.DeployLookup;
+import dev.vt.control.compute.instance.EnvSelection;
 import dev.vt.control.compute.instance.GroupReader;
 import dev.vt.control.compute.instance.InstanceQueries;
 import dev.vt.control.compute.instance.SleepPools;
@@ -68,12 +69,12 @@ public final class SnapshotReader {
 
     /** Reads every group of the cluster. */
     PlannerInput all(Handle handle) {
-        return read(handle, "");
+        return read(handle, EnvSelection.ALL);
     }
 
     /** Reads the groups of one environment, and all nodes. */
     public PlannerInput env(Handle handle, String envId) {
-        return read(handle, envId);
+        return read(handle, EnvSelection.of(Set.of(envId)));
     }
 
     Set<String> lostNodes(Handle handle) {
@@ -85,14 +86,15 @@ public final class SnapshotReader {
                 .collect(Collectors.toSet());
     }
 
-    private PlannerInput read(Handle handle, String envId) {
+    /** Reads the groups of some environments, and all nodes. */
+    PlannerInput read(Handle handle, EnvSelection envs) {
         LogHead head = LogHead.read(handle);
         Policies policies = Policies.read(handle);
-        GroupReader.Groups found = groupReader.read(handle, envId, policies);
+        GroupReader.Groups found = groupReader.read(handle, envs, policies);
         List<GroupView> groups = found.views();
         List<NodeView> nodes = nodes(handle, head.logTime());
         return new PlannerInput(
-                Snapshot.of(nodes, groups, orgs(handle), volumes(handle, groups, envId), suspectedRegions(nodes))
+                Snapshot.of(nodes, groups, orgs(handle), volumes(handle, groups, envs), suspectedRegions(nodes))
                         .with(
                                 policies.selectVms() ? Residents.ofVms(vms.located(handle), policies) : List.of(),
                                 respread(handle)),
@@ -113,15 +115,15 @@ public final class SnapshotReader {
     }
 
     /**
-     * Returns the attached volumes, if any group needs them. When only one environment is read, each volume also names
+     * Returns the attached volumes, if any group needs them. When only some environments are read, each volume also names
      * the instance of another environment that holds it.
      */
-    private List<VolumeView> volumes(Handle handle, List<GroupView> groups, String envId) {
+    private List<VolumeView> volumes(Handle handle, List<GroupView> groups, EnvSelection envs) {
         if (groups.stream()
                 .noneMatch(group -> group.spec() != null && group.spec().inPlace())) {
             return List.of();
         }
-        Map<String, String> holders = envId.isEmpty() ? Map.of() : GroupReader.volumeHoldersOutside(handle, envId);
+        Map<String, String> holders = envs.all() ? Map.of() : GroupReader.volumeHoldersOutside(handle, envs);
         return volumes.attached(handle).stream()
                 .map(volume -> new VolumeView(
                         volume.id(), volume.homeNodeId(), volume.usable(), volume.moving(), holders.get(volume.id())))

@@ -12,9 +12,11 @@ import dev.vt.scheduler.Gap;
 import dev.vt.scheduler.deploy.StartFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Reports failed deploys, processes that lack instances, and the deploys in progress. Thread-safe. */
 record DeployOverview(Deploys deploys, GroupStatuses processes) {
@@ -40,22 +42,27 @@ record DeployOverview(Deploys deploys, GroupStatuses processes) {
     }
 
     private List<ActiveProblem> missingInstances(Predicate<Owner> visible) {
+        List<Deploy> newest = deploys.newestOfEachEnv().stream()
+                .filter(deploy -> visible.test(deploy.owner()))
+                .toList();
+        Map<String, List<GroupStatus>> byEnv =
+                processes.ofEnvs(newest.stream().map(DeployOverview::envId).collect(Collectors.toSet()));
         List<ActiveProblem> problems = new ArrayList<>();
-        for (Deploy newest : deploys.newestOfEachEnv()) {
-            if (visible.test(newest.owner())) {
-                Subject env = Subject.env(newest.owner());
-                processes
-                        .ofEnv(Objects.requireNonNull(env.id()))
-                        .forEach(process -> problem(
-                                        env, process, !newest.status().isFinal())
-                                .map(problem -> process.unknown().isEmpty()
-                                        ? problem
-                                        : problem.causedByNode(
-                                                process.unknown().getFirst().nodeName()))
-                                .ifPresent(problems::add));
+        for (Deploy deploy : newest) {
+            for (GroupStatus process : byEnv.getOrDefault(envId(deploy), List.of())) {
+                problem(Subject.env(deploy.owner()), process, !deploy.status().isFinal())
+                        .map(problem -> process.unknown().isEmpty()
+                                ? problem
+                                : problem.causedByNode(
+                                        process.unknown().getFirst().nodeName()))
+                        .ifPresent(problems::add);
             }
         }
         return problems;
+    }
+
+    private static String envId(Deploy deploy) {
+        return Objects.requireNonNull(deploy.owner().envId());
     }
 
     private static Optional<ActiveProblem> problem(Subject env, GroupStatus process, boolean deploying) {

@@ -3,10 +3,13 @@ package dev.vt.control.deploy.rollout;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ProblemException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
@@ -65,6 +68,15 @@ public final class Deploys {
                         "SELECT * FROM deploys WHERE id IN (SELECT max(id) FROM deploys GROUP BY env_id) ORDER BY id")
                 .map((row, context) -> Deploy.of(row))
                 .list());
+    }
+
+    /** Returns, by environment id, when the latest deploy of each of these environments was created. */
+    public static Map<String, Instant> latestTimes(Handle handle, Set<String> envIds) {
+        return handle.createQuery(
+                        "SELECT env_id, max(created_at) AS at FROM deploys WHERE env_id = ANY(:envs) GROUP BY env_id")
+                .bindArray("envs", String.class, envIds)
+                .map((row, context) -> Map.entry(row.getString("env_id"), AggregateRow.instant(row, "at")))
+                .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
     }
 
     boolean hasSucceeded(String envId, String releaseId) {

@@ -13,10 +13,14 @@ import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import java.net.InetAddress;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +71,20 @@ public final class Edges {
     public static List<RouteOnEdge> of(Handle handle, String routeId) {
         return handle.createQuery("SELECT * FROM route_edges WHERE route_id = :route ORDER BY edge_id")
                 .bind("route", routeId)
-                .map((row, context) -> new RouteOnEdge(
-                        row.getString("edge_id"), row.getString("status"), row.getString("reason_code")))
+                .map((row, context) -> routeOnEdge(row))
                 .list();
+    }
+
+    /** Like {@link #of(Handle, String)}, for every route on which an edge has reported. */
+    public static Map<String, List<RouteOnEdge>> byRoute(Handle handle) {
+        return handle.createQuery("SELECT * FROM route_edges ORDER BY edge_id")
+                .map((row, context) -> Map.entry(row.getString("route_id"), routeOnEdge(row)))
+                .collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+    }
+
+    private static RouteOnEdge routeOnEdge(ResultSet row) throws SQLException {
+        return new RouteOnEdge(row.getString("edge_id"), row.getString("status"), row.getString("reason_code"));
     }
 
     /** Adds a new edge to the draft. The caller consumes the enrollment token in the same draft. */

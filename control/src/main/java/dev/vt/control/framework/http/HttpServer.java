@@ -182,8 +182,9 @@ public final class HttpServer implements AutoCloseable {
                 .shutdownHook(false)
                 .idleConnectionTimeout(options.timeouts().idle())
                 .idleConnectionPeriod(Duration.ofSeconds(5))
-                .connectionOptions(
-                        socket -> socket.readTimeout(options.timeouts().read()))
+                // Otherwise the last part of a response can wait 40 ms for the client's delayed ACK.
+                .connectionOptions(socket ->
+                        socket.tcpNoDelay(true).readTimeout(options.timeouts().read()))
                 .addProtocol(Http1Config.builder()
                         .addReceiveListener(new HeaderTimeout())
                         .build())

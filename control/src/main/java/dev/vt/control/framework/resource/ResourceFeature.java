@@ -104,6 +104,21 @@ public abstract class ResourceFeature<R extends Resource, E> implements Feature 
      */
     protected final Endpoint list(
             String summary, String path, Access access, Function<Call, ListQuery> rows, String... filters) {
+        return list("list", summary, path, access, rows, filters);
+    }
+
+    /** Builds a second list, across a whole org, for a resource whose {@link #list} is below a parent. */
+    protected final Endpoint listInOrg(String summary, String path, Access access) {
+        return list("list_in_org", summary, path, access, _ -> all());
+    }
+
+    private Endpoint list(
+            String verb,
+            String summary,
+            String path,
+            Access access,
+            Function<Call, ListQuery> rows,
+            String... filters) {
         Handler handler = call -> {
             ListQuery all = rows.apply(call);
             ListQuery query = (type.scope() == Scope.CLUSTER ? all : all.in(call.org())).live(call);
@@ -113,7 +128,7 @@ public abstract class ResourceFeature<R extends Resource, E> implements Feature 
             return state.read(handle -> query.page(
                     call, handle, (row, context) -> type.json(type.reader().read(row))));
         };
-        return Endpoint.list(operation("list"), path, access, Set.of(filters), handler)
+        return Endpoint.list(operation(verb), path, access, Set.of(filters), handler)
                 .withSignature(new Signature(summary, Kind.LIST, null, type.response()));
     }
 

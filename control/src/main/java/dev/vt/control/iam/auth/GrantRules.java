@@ -92,8 +92,9 @@ final class GrantRules {
             """;
 
     private static final String FILTERED = """
-            apps.list databases.list events.list events.stream exec_sessions.list jobs.list moves.list preview_policies.list projects.list
-            restores.list site_backups.list site_domains.list site_envs.list site_outages.list site_uptime.list
+            apps.list databases.list envs.list_in_org envs.statuses events.list events.stream exec_sessions.list jobs.list
+            moves.list preview_policies.list projects.list restores.list routes.list_in_org
+            site_backups.list site_domains.list site_envs.list site_outages.list site_uptime.list
             site_versions.list sites.list sites.overview volumes.list
             """;
 

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
@@ -142,11 +143,12 @@ public final class CertificateFeature implements Feature, RouteCertificates {
     private List<ActiveProblem> problems(Handle handle, Predicate<Owner> visible) {
         Issuer.Policy policy = policy(handle);
         Instant now = wiring.clock().instant();
+        Function<Certificate, List<EdgeDelivery.Recipient>> recipients = EdgeDelivery.allRecipients(handle);
         return Certificate.all(handle).stream()
                 .filter(each -> !each.isClusterWide() && visible.test(each.row().owner()))
                 .flatMap(each -> CertificateProblems.of(
                         Subject.env(each.row().owner()),
-                        CertificateStatus.of(each, policy, EdgeDelivery.recipients(handle, each), now),
+                        CertificateStatus.of(each, policy, recipients.apply(each), now),
                         now)
                         .stream())
                 .toList();

@@ -8,6 +8,7 @@ import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.network.route.Routes;
 import dev.vt.control.transport.machineapi.Sources;
 import dev.vt.eventlog.Actor;
 import dev.vt.eventlog.SideOperation;
@@ -19,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,13 +135,42 @@ public final class EdgeDelivery implements Sources.Certificates {
         List<Edges.RouteOnEdge> reports = certificate.routes(handle).stream()
                 .flatMap(route -> Edges.of(handle, route.id()).stream())
                 .toList();
-        Map<String, Long> acknowledged = handle.createQuery(
-                        "SELECT key, content FROM log.side_records WHERE kind = :kind")
+        return recipients(certificate, reports, Edges.serving(handle), acknowledged(handle));
+    }
+
+    /** Like {@link #recipients(Handle, Certificate)}, for any certificate without further queries. */
+    static Function<Certificate, List<Recipient>> allRecipients(Handle handle) {
+        record Name(@Nullable String orgId, @Nullable String hostname) {}
+        Map<String, List<Edges.RouteOnEdge>> byRoute = Edges.byRoute(handle);
+        Map<Name, List<Edges.RouteOnEdge>> reports = Routes.http(handle).stream()
+                .collect(Collectors.groupingBy(
+                        route ->
+                                new Name(route.row().orgId(), route.definition().hostname()),
+                        Collectors.flatMapping(
+                                route -> byRoute.getOrDefault(route.id(), List.of()).stream(), Collectors.toList())));
+        List<Edge> edges = Edges.serving(handle);
+        Map<String, Long> acknowledged = acknowledged(handle);
+        return certificate -> recipients(
+                certificate,
+                reports.getOrDefault(new Name(certificate.row().orgId(), certificate.hostname()), List.of()),
+                edges,
+                acknowledged);
+    }
+
+    private static Map<String, Long> acknowledged(Handle handle) {
+        return handle.createQuery("SELECT key, content FROM log.side_records WHERE kind = :kind")
                 .bind("kind", KIND)
                 .map((row, context) -> Map.entry(row.getString("key"), number(row.getBytes("content"))))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static List<Recipient> recipients(
+            Certificate certificate,
+            List<Edges.RouteOnEdge> reports,
+            List<Edge> edges,
+            Map<String, Long> acknowledged) {
         List<Recipient> recipients = new ArrayList<>();
-        for (Edge edge : Edges.serving(handle)) {
+        for (Edge edge : edges) {
             Long revision = acknowledged.get(edge.id());
             if (revision != null) {
                 List<String> statuses = reports.stream()

@@ -93,6 +93,8 @@ final class NetworkPlanner {
                 .filter(node -> !node.nodeId().equals(self.nodeId()))
                 .toList();
         Map<String, String> relayed = relayed(self, others, facts.relays());
+        Map<String, List<Host>> behind = others.stream()
+                .collect(Collectors.groupingBy(node -> relayed.getOrDefault(node.nodeId(), node.nodeId())));
         return others.stream()
                 .map(node -> new Peer(
                         node.nodeId(),
@@ -100,7 +102,7 @@ final class NetworkPlanner {
                         Objects.requireNonNull(node.key().publicKey()),
                         node.key().generation(),
                         endpoints(node, config.wireguardPort()),
-                        allowed(node, others, relayed),
+                        allowed(behind.getOrDefault(node.nodeId(), List.of())),
                         relayed.containsKey(node.nodeId())
                                 ? RELAYED_KEEPALIVE_S
                                 : self.nat() ? seconds(config.keepalive()) : 0,
@@ -126,10 +128,8 @@ final class NetworkPlanner {
      * Returns a peer's allowed IPs: its own prefixes, unless it is reached through a relay, and those of the peers that
      * it relays.
      */
-    private static List<String> allowed(Host node, List<Host> others, Map<String, String> relayed) {
-        return others.stream()
-                .filter(each ->
-                        relayed.getOrDefault(each.nodeId(), each.nodeId()).equals(node.nodeId()))
+    private static List<String> allowed(List<Host> reachedThroughPeer) {
+        return reachedThroughPeer.stream()
                 .flatMap(each -> Stream.concat(
                         Stream.of(each.address() + "/128", each.block()),
                         each.guests().stream().map(address -> address + "/128")))

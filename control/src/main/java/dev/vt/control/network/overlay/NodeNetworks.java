@@ -90,8 +90,10 @@ public final class NodeNetworks implements Sources.Networks {
     @Override
     public AffectedNodes affected(StoredEvent event) {
         return switch (event.type()) {
-            case "instance.allocated", "instance.status_changed" ->
-                new AffectedNodes(false, nodesAround(event.aggregate().id()));
+            case "instance.allocated", "instance.status_changed", "instance.desired_state_changed" ->
+                state.read(handle -> aroundInstance(handle, event.aggregate().id()));
+            case "route.created", "route.verified", "route.deleted" ->
+                state.read(handle -> aroundRoute(handle, event.aggregate().id()));
             case "node.state_changed",
                     "node.enrolled",
                     "node.labels_set",
@@ -109,17 +111,31 @@ public final class NodeNetworks implements Sources.Networks {
         };
     }
 
-    /** Returns the nodes with instances of the same environment, or of one that a policy connects to it. */
-    private Set<String> nodesAround(String instanceId) {
-        return state.read(handle -> {
-            Set<String> envs = new TreeSet<>();
-            members.envOf(handle, instanceId).ifPresent(envs::add);
-            NetworkPolicies.around(handle, List.copyOf(envs)).forEach(each -> {
-                envs.add(each.fromEnvId());
-                envs.add(each.toEnvId());
-            });
-            return members.nodesOf(handle, List.copyOf(envs));
+    /** Includes the instance's own node, which may have nothing else of its environment. */
+    private AffectedNodes aroundInstance(Handle handle, String instanceId) {
+        Set<String> nodes = new TreeSet<>();
+        members.locate(handle, instanceId).ifPresent(instance -> {
+            nodes.add(instance.nodeId());
+            nodes.addAll(nodesAround(handle, instance.envId()));
         });
+        return new AffectedNodes(false, nodes);
+    }
+
+    /** Every node must find a routed VM. */
+    private AffectedNodes aroundRoute(Handle handle, String routeId) {
+        return Routes.envOfProcessRoute(handle, routeId)
+                .map(envId -> new AffectedNodes(false, nodesAround(handle, envId)))
+                .orElse(new AffectedNodes(true, Set.of()));
+    }
+
+    /** Returns the nodes with instances of the environment, or of one that a policy connects to it. */
+    private Set<String> nodesAround(Handle handle, String envId) {
+        Set<String> envs = new TreeSet<>(Set.of(envId));
+        NetworkPolicies.around(handle, List.of(envId)).forEach(each -> {
+            envs.add(each.fromEnvId());
+            envs.add(each.toEnvId());
+        });
+        return members.nodesOf(handle, List.copyOf(envs));
     }
 
     private NetworkFacts facts(Handle handle, String prefix, String nodeId, List<String> serverHosts) {

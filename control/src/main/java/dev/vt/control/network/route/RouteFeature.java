@@ -104,6 +104,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                         call -> all().equal("env_id", env(call).id()),
                         "hostname",
                         "include_deleted"),
+                listInOrg("List the routes of all environments of an org", "/v1/orgs/{org_id}/routes", READ),
                 create(
                                 "Route a hostname or a port to a process or a standalone VM",
                                 PATH,

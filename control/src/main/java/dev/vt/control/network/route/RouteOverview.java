@@ -11,6 +11,7 @@ import dev.vt.eventlog.Owner;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,6 +29,7 @@ record RouteOverview(StateReader state, Clock clock) {
 
     private List<ActiveProblem> problems(Handle handle, Predicate<Owner> visible) {
         List<Edge> edges = Edges.serving(handle);
+        Map<String, List<Edges.RouteOnEdge>> reports = Edges.byRoute(handle);
         return handle
                 .createQuery("SELECT * FROM routes WHERE deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> Route.of(row))
@@ -37,7 +39,7 @@ record RouteOverview(StateReader state, Clock clock) {
                 .flatMap(route -> problem(
                         route,
                         RouteEndpoint.of(
-                                route, edges, Edges.of(handle, route.id()), RouteBackends.count(handle, route), null))
+                                route, edges, reports.getOrDefault(route.id(), List.of()), /* backends= */ 0, null))
                         .stream())
                 .toList();
     }

@@ -101,6 +101,13 @@ public final class Routes extends ResourceQueries<Route> {
                 .list();
     }
 
+    /** Returns the environment of a route, which may be deleted. Empty if it targets a VM or is unknown. */
+    public static Optional<String> envOfProcessRoute(Handle handle, String routeId) {
+        return handle.select("SELECT env_id FROM routes WHERE id = ? AND vm_id IS NULL", routeId)
+                .mapTo(String.class)
+                .findOne();
+    }
+
     /** Returns the VMs that these routes target. */
     public static List<String> vmIds(List<Route> routes) {
         return routes.stream()

@@ -5,8 +5,10 @@ import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the view of backups. Thread-safe. */
 final class BackupQueries extends ResourceQueries<SiteBackup> {
@@ -31,12 +33,14 @@ final class BackupQueries extends ResourceQueries<SiteBackup> {
                 .findFirst();
     }
 
-    /** Returns the last few backups of an environment, its last few scheduled ones and its last completed one, newest first. */
-    List<SiteBackup> recent(String envId) {
+    /** Returns, by environment, its last few backups, its last few scheduled ones and its last completed one, newest first. */
+    Map<String, List<SiteBackup>> recent(List<String> envIds) {
         return select("""
-                        id IN ((SELECT id FROM site_backups WHERE site_env_id = ? AND deleted_at IS NULL ORDER BY id DESC LIMIT 5)
-                          UNION (SELECT id FROM site_backups WHERE site_env_id = ? AND reason = 'scheduled' ORDER BY id DESC LIMIT 10)
-                          UNION (SELECT max(id) FROM site_backups WHERE site_env_id = ? AND status = 'completed'))""", envId, envId, envId).reversed();
+                        id = ANY(ARRAY(SELECT recent.id FROM unnest(string_to_array(?, ',')) AS env, LATERAL (
+                          (SELECT id FROM site_backups WHERE site_env_id = env AND deleted_at IS NULL ORDER BY id DESC LIMIT 5)
+                          UNION (SELECT id FROM site_backups WHERE site_env_id = env AND reason = 'scheduled' ORDER BY id DESC LIMIT 10)
+                          UNION (SELECT max(id) FROM site_backups WHERE site_env_id = env AND status = 'completed')) AS recent))""", String.join(",", envIds)).reversed().stream()
+                .collect(Collectors.groupingBy(SiteBackup::siteEnvId));
     }
 
     List<SiteBackup> unfinished() {

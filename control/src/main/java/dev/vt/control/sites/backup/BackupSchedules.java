@@ -11,8 +11,10 @@ import dev.vt.control.storage.backuppolicy.PolicySettings;
 import dev.vt.control.storage.backuppolicy.StoredPolicies;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Precondition;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reads and changes the backup schedules and policies of environments. Thread-safe. */
@@ -38,18 +40,29 @@ public final class BackupSchedules extends ResourceQueries<StoredSchedule> {
                 .orElseGet(() -> BackupSchedule.defaultFor(env.id(), env.kind()));
     }
 
+    /** Like {@link #of}, for any environment without further queries. */
+    Function<SiteEnv, BackupSchedule> all() {
+        Map<String, BackupSchedule> stored = state.read(handle -> handle.createQuery(
+                        "SELECT * FROM " + StoredSchedule.TYPE.table().name() + " WHERE deleted_at IS NULL")
+                .map((row, context) -> Map.entry(
+                        row.getString("site_env_id"),
+                        StoredSchedule.TYPE.reader().read(row).schedule()))
+                .collectToMap(Map.Entry::getKey, Map.Entry::getValue));
+        return env -> stored.getOrDefault(env.id(), BackupSchedule.defaultFor(env.id(), env.kind()));
+    }
+
     PolicySettings settings(SiteEnv env) {
         return of(env).with(policies.of(env.id()));
     }
 
     BackupPolicy policy(SiteEnv env) {
-        return defaults(env).with(settings(env));
+        return defaults(env.orgId()).with(settings(env));
     }
 
     /** The org's retention takes precedence over the cluster's. */
-    BackupPolicy defaults(SiteEnv env) {
+    BackupPolicy defaults(String orgId) {
         ClusterConfig cluster = config.get();
-        int days = Objects.requireNonNullElse(settings.of(env.orgId()).backupRetentionDays(), (int)
+        int days = Objects.requireNonNullElse(settings.of(orgId).backupRetentionDays(), (int)
                 cluster.sites().backups().toDays());
         return BackupPolicy.defaults(cluster.backup())
                 .with(new PolicySettings(null, null, null, days, RETRY_SECONDS, null, null));

@@ -19,7 +19,9 @@ import dev.vt.control.storage.backuppolicy.Drill;
 import dev.vt.control.storage.backuppolicy.PolicySettings;
 import dev.vt.control.storage.backuppolicy.StoredDrills;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Connects site environments to the backup policy. A drill is a {@link DrillJob}. Thread-safe. */
@@ -45,24 +47,42 @@ public final class SiteBackupAdapter implements BackupAdapter {
 
     @Override
     public List<BackupSubject> all() {
+        List<SiteEnv> all = envs.all();
         Function<String, PolicySettings> stored = backups.schedules.policies.all();
+        Function<SiteEnv, BackupSchedule> schedules = backups.schedules.all();
         Function<String, List<Drill>> drilled = drills.all();
-        return envs.all().stream()
-                .map(env -> subject(env, stored.apply(env.id()), drilled.apply(env.id())))
+        Map<String, List<SiteBackup>> recent =
+                backups.queries.recent(all.stream().map(SiteEnv::id).toList());
+        Map<String, BackupPolicy> defaults = new HashMap<>();
+        return all.stream()
+                .map(env -> subject(
+                        env,
+                        defaults.computeIfAbsent(env.orgId(), backups.schedules::defaults),
+                        schedules.apply(env).with(stored.apply(env.id())),
+                        recent.getOrDefault(env.id(), List.of()),
+                        drilled.apply(env.id())))
                 .toList();
     }
 
     @Override
     public BackupSubject require(Call call) {
         SiteEnv env = envs.require(call);
-        return subject(env, backups.schedules.policies.of(env.id()), drills.of(env.id()));
+        return subject(
+                env,
+                backups.schedules.defaults(env.orgId()),
+                backups.schedules.settings(env),
+                backups.queries.recent(List.of(env.id())).getOrDefault(env.id(), List.of()),
+                drills.of(env.id()));
     }
 
     /** Only scheduled backups satisfy the schedule, because others may have another scope. */
-    private BackupSubject subject(SiteEnv env, PolicySettings stored, List<Drill> ownDrills) {
-        PolicySettings settings = backups.schedules.of(env).with(stored);
-        BackupPolicy policy = backups.schedules.defaults(env).with(settings);
-        List<SiteBackup> recent = backups.queries.recent(env.id());
+    private static BackupSubject subject(
+            SiteEnv env,
+            BackupPolicy defaults,
+            PolicySettings settings,
+            List<SiteBackup> recent,
+            List<Drill> ownDrills) {
+        BackupPolicy policy = defaults.with(settings);
         Instant createdAt = env.row().createdAt();
         boolean idle = !env.installed() || env.state() == SiteState.DELETING;
         Instant dueAt = null;

@@ -14,6 +14,8 @@ import dev.vt.eventlog.SideOperation;
 import dev.vt.kernel.Json;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The facade for the inventories of environments. Thread-safe. */
@@ -50,7 +52,21 @@ public final class Inventories implements EnvListener {
     }
 
     Optional<Inventory> of(SiteEnv env) {
-        return state.side(KIND, env.id()).map(record -> RecordJson.read(Json.parse(record.content()), Inventory.class));
+        return state.side(KIND, env.id()).map(record -> read(record.content()));
+    }
+
+    /** Returns the inventories of these environments by id, in one query. */
+    Map<String, Inventory> of(List<SiteEnv> envs) {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT key, content FROM log.side_records WHERE kind = :kind AND key = ANY(:envs)")
+                .bind("kind", KIND)
+                .bindArray("envs", String.class, envs.stream().map(SiteEnv::id).toList())
+                .map((row, _) -> Map.entry(row.getString("key"), read(row.getBytes("content"))))
+                .collectToMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static Inventory read(byte[] content) {
+        return RecordJson.read(Json.parse(content), Inventory.class);
     }
 
     void put(Draft draft, SiteEnv env, Inventory inventory) {

@@ -25,6 +25,7 @@ import dev.vt.control.sites.remote.NoFields;
 import dev.vt.control.sites.site.SiteState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -124,8 +125,10 @@ public final class InventoryFeature implements Feature {
 
     private ObjectNode table(Call call) {
         Instant requestedAt = inventories.requestedAt(call.org().orgId());
-        return RecordJson.write(new Table(envs.productionOf(call.org()).stream()
-                .map(env -> versions(env, requestedAt))
+        List<SiteEnv> production = envs.productionOf(call.org());
+        Map<String, Inventory> stored = inventories.of(production);
+        return RecordJson.write(new Table(production.stream()
+                .map(env -> versions(env, Optional.ofNullable(stored.get(env.id())), requestedAt))
                 .filter(site -> mayHave(site, Update.Kind.PLUGIN, call.parameter("plugin"))
                         && mayHave(site, Update.Kind.THEME, call.parameter("theme")))
                 .toList()));
@@ -138,8 +141,7 @@ public final class InventoryFeature implements Feature {
                         .anyMatch(each -> each.kind() == kind && each.name().equals(name.get()));
     }
 
-    private Versions versions(SiteEnv env, Instant requestedAt) {
-        Optional<Inventory> inventory = inventories.of(env);
+    private static Versions versions(SiteEnv env, Optional<Inventory> inventory, Instant requestedAt) {
         Optional<Installed> installed = inventory.map(Inventory::installed);
         Failure error = !env.installed() && env.state() == SiteState.FAILED
                 ? Failure.of(

@@ -1,6 +1,7 @@
 package dev.vt.control.storage.volume;
 
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.compute.instance.EnvSelection;
 import dev.vt.control.compute.instance.VolumeLookup;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,13 +24,12 @@ public final class PlacementVolumes implements VolumeLookup {
     }
 
     @Override
-    public Map<String, List<WorkloadSpec.Mount>> mounts(Handle handle, String envId) {
+    public Map<String, List<WorkloadSpec.Mount>> mounts(Handle handle, EnvSelection envs) {
         Map<String, List<WorkloadSpec.Mount>> out = new HashMap<>();
-        handle.createQuery("""
+        envs.bind(handle.createQuery("""
                         SELECT a.env_id, a.process_type, a.volume_id, a.mount_path, a.read_only, v.fs_uuid
                         FROM attachments a JOIN volumes v ON v.id = a.volume_id
-                        WHERE a.deleted_at IS NULL AND (:env = '' OR a.env_id = :env) ORDER BY a.volume_id""")
-                .bind("env", envId)
+                        WHERE a.deleted_at IS NULL AND (:all OR a.env_id = ANY(:envs)) ORDER BY a.volume_id"""))
                 .map((row, context) -> out.computeIfAbsent(
                                 row.getString(1) + "/" + row.getString(2), key -> new ArrayList<>())
                         .add(new WorkloadSpec.Mount(

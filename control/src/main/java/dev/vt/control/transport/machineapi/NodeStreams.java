@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,9 @@ final class NodeStreams implements NodeLinks {
     private static final Duration HELLO_LIMIT = Duration.ofSeconds(10);
     /** A stream with a different boot id is considered dead after this much silence. */
     private static final Duration DUPLICATE_SILENCE = Duration.ofSeconds(15);
+
+    /** One event can change the plans of all nodes. Building them concurrently would leave no database connection for the API. */
+    private static final int MAX_CONCURRENT_PLANS = 2;
 
     private static final String VM_OPERATION_ENDED = "vm.operation_ended";
 
@@ -62,6 +66,7 @@ final class NodeStreams implements NodeLinks {
     private final Clock clock;
     private final IdSource ids;
     private final Map<String, NodeStream> streams = new ConcurrentHashMap<>();
+    private final Semaphore planBuilders = new Semaphore(MAX_CONCURRENT_PLANS, true);
 
     NodeStreams(
             StateReader state,
@@ -119,10 +124,7 @@ final class NodeStreams implements NodeLinks {
         switch (event.type()) {
             case "instance.allocated" -> due(event.payload().path("node_id").asText());
             case "instance.status_changed" -> due(event.actor().id());
-            case "instance.desired_state_changed",
-                    "env.updated",
-                    "env.log_redaction_set",
-                    "secret_bundle.version_set" ->
+            case "env.updated", "env.log_redaction_set", "secret_bundle.version_set" ->
                 streams.values().forEach(stream -> stream.sender().snapshotDue());
             case NodeEvent.STATE_CHANGED -> {
                 if (event.payload().path("state").asText().equals("revoked")) {
@@ -333,6 +335,16 @@ final class NodeStreams implements NodeLinks {
 
         @Override
         public Optional<ToNode> get() {
+            // Each stream waits here at most once, and a build is bounded by the timeouts of the database.
+            planBuilders.acquireUninterruptibly();
+            try {
+                return build();
+            } finally {
+                planBuilders.release();
+            }
+        }
+
+        private Optional<ToNode> build() {
             // Read before the views: the plan may be newer than its cursor, but never older.
             long cursor = state.head();
             // Read before the rest: an instance that is adopted meanwhile must be in one of the two.

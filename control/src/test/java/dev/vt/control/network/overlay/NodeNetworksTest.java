@@ -4,20 +4,34 @@ import static dev.vt.control.testing.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodePlan;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.cluster.metadata.Clusters;
+import dev.vt.control.compute.instance.EnvMembers;
+import dev.vt.control.compute.workload.EffectiveProcess;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.testing.Queries;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestMember;
 import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
+import dev.vt.control.transport.machineapi.Sources.Networks.AffectedNodes;
 import dev.vt.kernel.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -82,6 +96,59 @@ class NodeNetworksTest {
                             .get(shop.org() + "/explain-path?from=inst_none&to=" + mine + "&port=1")
                             .status())
                     .isEqualTo(404);
+        }
+    }
+
+    @Test
+    void aDeployAffectsOnlyTheNodesOfItsEnvironment() {
+        try (TestNode one = node(1);
+                TestNode two = node(2)) {
+            await("peers", () -> peers(one).equals(List.of(two.id())));
+            StateReader state = server.control().store();
+            long before = state.head();
+            Shop shop = Shop.on(server);
+            shop.deployed("one", Shop.MANIFEST);
+            await("the instance is ready", () -> ready(one) + ready(two) == 1);
+            TestNode used = one.running().isEmpty() ? two : one;
+            ObjectNode scale = Json.object();
+            scale.putArray("scales").addObject().put("process_type", "web").put("desired", 0);
+            server.operator().patch(shop.env() + "/scale", scale);
+            await("the instance has stopped", () -> used.running().isEmpty());
+            NodeNetworks networks = new NodeNetworks(
+                    state,
+                    new Clusters(state),
+                    new Servers(state),
+                    new EnvMembers(new EffectiveProcess()),
+                    (_, _) -> Map.of(),
+                    ClusterConfig.DEFAULT::network);
+
+            Map<String, AffectedNodes> affected = new HashMap<>();
+            state.events(before, 1000).forEach(event -> affected.put(event.type(), networks.affected(event)));
+
+            assertThat(affected.get("instance.desired_state_changed"))
+                    .isEqualTo(new AffectedNodes(false, Set.of(used.id())));
+            assertThat(affected.get("route.created")).matches(nodes -> !nodes.all());
+        }
+    }
+
+    @Test
+    void anEventThatAffectsAllNodesOccupiesFewConnections() {
+        List<TestNode> nodes = IntStream.rangeClosed(1, 5).mapToObj(this::node).toList();
+        AtomicInteger querying = new AtomicInteger();
+        AtomicInteger peak = new AtomicInteger();
+        Queries.before(server, "PlanSnapshots", () -> {
+            peak.accumulateAndGet(querying.incrementAndGet(), Math::max);
+            // Slow queries make the builds overlap.
+            LockSupport.parkNanos(2_000_000);
+            querying.decrementAndGet();
+        });
+        try (TestNode last = node(6)) {
+            await(
+                    "all have the new peer",
+                    () -> nodes.stream().allMatch(node -> peers(node).contains(last.id())));
+            assertThat(peak.get()).isBetween(1, 2);
+        } finally {
+            nodes.forEach(TestNode::close);
         }
     }
 
