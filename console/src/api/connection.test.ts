@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { searchEnvironments } from '../apps/search';
 import { list, send } from './client';
+import type { Caller, Membership } from './session';
 import { followStream, type StreamState } from './stream';
 import { sessionHooks } from './transport';
 
@@ -23,6 +25,20 @@ beforeEach(() => {
   vi.stubGlobal('document', new EventTarget());
 });
 afterEach(() => vi.unstubAllGlobals());
+
+describe('the environments of an org', () => {
+  it('cost three requests, however many apps there are', async () => {
+    const names = ['b', 'c', 'a'];
+    serve(
+      Response.json({ items: [{ id: 'prj', name: 'web' }] }),
+      Response.json({ items: names.map((name) => ({ id: `app_${name}`, project_id: 'prj', name })) }),
+      Response.json({ items: [...names, 'unknown'].map((name) => ({ app_id: `app_${name}`, name: 'prod' })) }),
+    );
+    const found = await searchEnvironments({ caller: {} as Caller, org: { org_id: 'org', name: 'dev' } as Membership });
+    expect(found.map(({ href }) => href)).toEqual(['a', 'b', 'c'].map((app) => `/orgs/dev/apps/web/${app}/prod`));
+    expect(requests).toHaveLength(3);
+  });
+});
 
 describe('send', () => {
   const create = () => send('post', '/v1/users', {}, { body: { email: 'a@example.com' }, key: 'key' });

@@ -1,6 +1,6 @@
-import { useQueries } from '@tanstack/preact-query';
+import { useMemo } from 'preact/hooks';
 import type { Words } from '../lib/shell';
-import { listQuery, useList } from './queries';
+import { useList } from './queries';
 import type { Membership } from './session';
 import type { Schema } from './types';
 
@@ -34,22 +34,28 @@ export function useEnvironments(org: Membership | undefined): { data: EnvContext
   const options = { enabled: org !== undefined, poll: false as const };
   const projects = useList('/v1/orgs/{org_id}/projects', { org_id }, options);
   const apps = useList('/v1/orgs/{org_id}/apps', { org_id }, options);
-  const envs = useQueries({
-    queries: (apps.data ?? []).map((app) => ({
-      ...listQuery('/v1/orgs/{org_id}/apps/{app_id}/envs', { org_id, app_id: app.id }, options),
-      staleTime: Infinity,
-    })),
-  });
-  const error = [projects, apps, ...envs].find((query) => query.error)?.error ?? null;
-  if (!org) return { data: [], error: null };
-  // A new app's environments load later; the list does not return to the loading state for them.
-  if (!projects.data || !apps.data || (envs.length > 0 && envs.every((query) => !query.data)))
-    return { data: undefined, error };
+  const envs = useList('/v1/orgs/{org_id}/envs', { org_id }, options);
+  const data = useMemo(
+    () => (org ? projects.data && apps.data && envs.data && withParents(org, projects.data, apps.data, envs.data) : []),
+    [org, projects.data, apps.data, envs.data],
+  );
+  return { data, error: projects.error ?? apps.error ?? envs.error };
+}
 
-  const data = apps.data.flatMap((app, index) => {
-    const project = projects.data.find(({ id }) => id === app.project_id);
-    return project ? (envs[index]?.data ?? []).map((env) => ({ org, project, app, env })) : [];
-  });
-  data.sort((a, b) => a.app.name.localeCompare(b.app.name) || a.env.name.localeCompare(b.env.name));
-  return { data, error };
+/** Sorts environments by app and name. One whose app or project is not loaded yet is left out. */
+export function withParents(
+  org: Membership,
+  projects: Schema<'Project'>[],
+  apps: Schema<'App'>[],
+  envs: Schema<'Env'>[],
+): EnvContext[] {
+  const projectsById = new Map(projects.map((project) => [project.id, project]));
+  const appsById = new Map(apps.map((app) => [app.id, app]));
+  return envs
+    .flatMap((env) => {
+      const app = appsById.get(env.app_id);
+      const project = app && projectsById.get(app.project_id);
+      return app && project ? [{ org, project, app, env }] : [];
+    })
+    .sort((a, b) => a.app.name.localeCompare(b.app.name) || a.env.name.localeCompare(b.env.name));
 }

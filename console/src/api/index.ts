@@ -1,5 +1,5 @@
 export { apiUrl, get, list, send } from './client';
-export { ENV_ROUTE, envFlags, envHref, orgHref, useEnvironments, type EnvContext } from './environments';
+export { ENV_ROUTE, envFlags, envHref, orgHref, useEnvironments, withParents, type EnvContext } from './environments';
 export { hasGrantIn, hasOnlyParts, scopesAnywhere } from './grants';
 export { ApiError, hasCode, invalidField } from './problem';
 export { getQuery, listQuery, queryClient, useGet, useList } from './queries';

@@ -11,6 +11,7 @@ const DEPENDENCIES: Record<string, string[] | undefined> = {
   apps: ['app'],
   envs: ['env'],
   deploys: ['deploy'],
+  routes: ['route'],
   members: ['org_member', 'user'],
   users: ['user'],
   certificates: ['route', 'hostname'],

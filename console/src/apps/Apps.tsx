@@ -1,17 +1,13 @@
-import { Link } from 'wouter-preact';
-import { envHref, orgHref, useEnvironments, useList, useOrg, type EnvContext } from '../api';
-import { Button, Empty, Page, Section, Table, Tag, Time } from '../ui';
+import { orgHref, useList, useOrg, type EnvContext, type Schema } from '../api';
+import { Button, Empty, Page, Section, Table, Time } from '../ui';
 import { CreateEnv, DeleteApp, type AppContext } from './appActions';
-import { useEndpoints, useStatus, type EnvProps } from './context';
-import { readyCount } from './health';
-import { Address, EnvStatus } from './parts';
-
-/** Each visible row reads its own endpoints. */
-const SLOW_POLL_MS = 120_000;
+import { ENV_COLUMNS, useEnvRows } from './envRows';
+import { Address } from './parts';
 
 export default function Apps() {
   const org = useOrg();
-  const environments = useEnvironments(org);
+  const environments = useEnvRows(org);
+  const routes = useList('/v1/orgs/{org_id}/routes', { org_id: org.org_id }).data ?? [];
   const unused = useAppsWithoutEnvironment(environments.data);
   const launch = (
     <Button variant="primary" icon="plus" needs="developer" href={orgHref(org, '/apps/launch')}>
@@ -26,15 +22,8 @@ export default function Apps() {
         rowKey={({ env }) => env.id}
         search={({ project, app, env }) => `${project.name} ${app.name} ${env.name}`}
         columns={[
-          {
-            header: 'App',
-            cell: (row) => <Link href={envHref(row)}>{row.app.name}</Link>,
-            sort: (row) => row.app.name,
-          },
-          { header: 'Environment', cell: ({ env }) => <Tag>{env.name}</Tag>, sort: ({ env }) => env.name },
-          { header: 'Status', cell: (row) => <EnvStatus context={row} /> },
-          { header: 'Instances', cell: (row) => <InstanceCount context={row} /> },
-          { header: 'Address', cell: (row) => <MainAddress context={row} /> },
+          ...ENV_COLUMNS,
+          { header: 'Address', cell: ({ env }) => <MainAddress envId={env.id} routes={routes} /> },
           { header: 'Project', cell: ({ project }) => project.name, sort: ({ project }) => project.name },
         ]}
         empty={
@@ -83,13 +72,9 @@ function useAppsWithoutEnvironment(environments: EnvContext[] | undefined): AppC
   });
 }
 
-function InstanceCount({ context }: EnvProps) {
-  const processes = useStatus(context).data?.processes ?? [];
-  return processes.length > 0 ? <>{readyCount(processes)}</> : <span class="muted">–</span>;
-}
-
-function MainAddress({ context }: EnvProps) {
-  const endpoints = useEndpoints(context, SLOW_POLL_MS).data ?? [];
-  const main = endpoints.find(({ url }) => url) ?? endpoints[0];
+/** Prefers a route that has a URL. */
+function MainAddress({ envId, routes }: { envId: string; routes: Schema<'Route'>[] }) {
+  const own = routes.filter((route) => route.env_id === envId);
+  const main = own.find(({ url }) => url) ?? own[0];
   return main ? <Address route={main} /> : <span class="muted">–</span>;
 }

@@ -33,8 +33,8 @@ export function useProcessTypes(context: EnvContext | undefined): string[] {
   return [...(data?.processes ?? [])].sort((a, b) => rank(a) - rank(b)).map((process) => process.process_type);
 }
 
-export function useEndpoints(context: EnvContext, poll = ENDPOINT_POLL_MS) {
-  return useList('/v1/orgs/{org_id}/envs/{env_id}/endpoints', envPath(context), { poll });
+export function useEndpoints(context: EnvContext) {
+  return useList('/v1/orgs/{org_id}/envs/{env_id}/endpoints', envPath(context), { poll: ENDPOINT_POLL_MS });
 }
 
 /** Reads the instances that run or should run, and leaves out those that were replaced or scaled down. */

@@ -1,16 +1,15 @@
 import { Link } from 'wouter-preact';
-import { envHref, hasGrantIn, hasOnlyParts, orgHref, useList, useOrg, useSession } from '../api';
-import { envHealth, readyCount } from '../apps/health';
+import { hasGrantIn, hasOnlyParts, orgHref, useList, useOrg, useSession } from '../api';
+import { ENV_COLUMNS, useEnvRows, type EnvRow } from '../apps/envRows';
 import { siteHref } from '../sites/names';
-import { Button, Empty, Notice, Page, Section, Status, Table, Tag, Time } from '../ui';
+import { Button, Empty, Page, Section, Status, Table, Time } from '../ui';
 import { ClusterSummary } from './ClusterSummary';
 import './overview.css';
 import { Problems } from './Problems';
-import { MAX_ENVIRONMENTS, useApps, type AppRow } from './useApps';
 
 export function Overview() {
   const { caller, org } = useSession();
-  const { rows, truncated } = useApps();
+  const rows = useEnvRows(org);
   const nodes = useList('/v1/nodes', {}, { enabled: caller.operator });
   const firstVisit = rows.data?.length === 0;
   return (
@@ -22,32 +21,17 @@ export function Overview() {
       {hasGrantIn(org, 'sites') && <GrantedSites />}
       {(!hasOnlyParts(org) || hasGrantIn(org, 'apps')) && (
         <Section title="Apps" actions={org && !firstVisit && <Link href={orgHref(org, '/apps')}>All apps</Link>}>
-          {truncated && <Notice>This table shows only the first {MAX_ENVIRONMENTS} environments.</Notice>}
           <Table
             label="Apps"
             rows={rows}
-            rowKey={({ context }) => context.env.id}
-            search={({ context }) => `${context.app.name} ${context.env.name}`}
+            rowKey={({ env }) => env.id}
+            search={({ app, env }) => `${app.name} ${env.name}`}
             columns={[
-              {
-                header: 'App',
-                cell: ({ context }) => <Link href={envHref(context)}>{context.app.name}</Link>,
-                sort: ({ context }) => context.app.name,
-              },
-              {
-                header: 'Environment',
-                cell: ({ context }) => <Tag>{context.env.name}</Tag>,
-                sort: ({ context }) => context.env.name,
-              },
-              { header: 'Status', cell: ({ status }) => <EnvState status={status} /> },
-              {
-                header: 'Instances',
-                cell: ({ status }) => status?.data && readyCount(status.data.processes),
-              },
+              ...ENV_COLUMNS,
               {
                 header: 'Last deploy',
-                cell: ({ lastDeploy }) => <Time value={lastDeploy?.created_at} />,
-                sort: ({ lastDeploy }) => lastDeploy?.created_at ?? '',
+                cell: (row) => <Time value={lastDeploy(row)} />,
+                sort: (row) => lastDeploy(row) ?? '',
               },
             ]}
             empty={<FirstStep hasNoNodes={nodes.data?.length === 0} />}
@@ -76,10 +60,8 @@ function GrantedSites() {
   );
 }
 
-function EnvState({ status }: Pick<AppRow, 'status'>) {
-  if (!status?.data) return <span class="muted">{status?.error ? 'Unknown' : 'Loading…'}</span>;
-  const { label, tone } = envHealth(status.data.processes);
-  return <Status value={label} tone={tone} />;
+function lastDeploy({ status }: EnvRow) {
+  return typeof status === 'string' ? undefined : status.last_deploy_at;
 }
 
 function FirstStep({ hasNoNodes }: { hasNoNodes: boolean }) {

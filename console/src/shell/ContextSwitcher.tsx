@@ -10,9 +10,12 @@ export function ContextSwitcher() {
   const environments = useEnvironments(org).data ?? [];
   if (!org) return null;
 
+  const appIdsByName = new Map<string, Set<string>>();
+  for (const { app } of environments)
+    appIdsByName.set(app.name, (appIdsByName.get(app.name) ?? new Set<string>()).add(app.id));
   const options = environments.map((context) => {
     const { project, app, env } = context;
-    const ambiguous = environments.some((other) => other.app.name === app.name && other.app.id !== app.id);
+    const ambiguous = appIdsByName.get(app.name)?.size !== 1;
     return { value: envHref(context), label: `${ambiguous ? `${project.name} / ` : ''}${app.name} / ${env.name}` };
   });
   const current = options.find(({ value }) => `${location}/`.startsWith(`${value}/`))?.value ?? '';
