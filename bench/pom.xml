@@ -17,6 +17,8 @@
     <dependency><groupId>dev.vt</groupId><artifactId>scheduler</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>images</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>edge</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>agent</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>identity</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>

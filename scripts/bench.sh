@@ -33,6 +33,13 @@ case "${1:-append}" in
     build_all
     exec "bench/$1.sh" "${@:2}"
     ;;
+  fleet)
+    [ "$(id -u)" = 0 ] || die "this bench creates network namespaces: run it as root (sudo ./dev bench fleet)"
+    need_packages browser
+    build_all
+    maven -q compile -pl bench -am
+    exec bench/fleet.sh "${@:2}"
+    ;;
   neighbours) exec scripts/bench-neighbours.sh "${@:2}" ;;
   unready) exec scripts/bench-unready.sh "${@:2}" ;;
   rootfs) exec scripts/bench-rootfs.sh "${@:2}" ;;
@@ -40,5 +47,5 @@ case "${1:-append}" in
   scheduler) run SchedulerBench "${@:2}" ;;
   edge) exec scripts/bench-edge.sh "${@:2}" ;;
   http) exec scripts/bench-http.sh "${@:2}" ;;
-  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, footprint, sites, postgres, sleep, raft, scheduler, edge or http, not '$1'" ;;
+  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, footprint, fleet, sites, postgres, sleep, raft, scheduler, edge or http, not '$1'" ;;
 esac
