@@ -30,8 +30,21 @@ fi
 mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -Ev '^(sites|scripts)/tests/')
 /usr/bin/mypy --strict --config-file scripts/mypy.ini --cache-dir guest/build/mypy --no-error-summary "${typed[@]}"
 
+# Debian 13 has no PHP_CodeSniffer, so every system unpacks Debian 12's.
+phpcs=$PWD/guest/build/phpcs
+unpack_phpcs() {
+  local apt=(apt-get -qq -o "Dir::Etc::SourceList=$phpcs/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State::Lists=$phpcs/lists"
+    -o "Dir::Cache=$phpcs/cache" -o "APT::Sandbox::User=$(id -un)")
+  rm -rf "$phpcs"
+  mkdir -p "$phpcs"/{lists/partial,cache}
+  debian_source bookworm > "$phpcs/sources.list"
+  (cd "$phpcs" && "${apt[@]}" update && "${apt[@]}" download php-codesniffer && dpkg-deb -x php-codesniffer_*.deb .) ||
+    die "PHP_CodeSniffer could not be downloaded from Debian 12; see above"
+  rm -r "$phpcs"/{lists,cache}
+}
+[ -f "$phpcs/usr/bin/phpcs" ] || unpack_phpcs
 mapfile -t php < <(sources php | grep '^sites/')
-phpcs -q --standard=PSR12 "${php[@]}"
+php -d "include_path=$phpcs/usr/share/php" "$phpcs/usr/bin/phpcs" -q --standard=PSR12 "${php[@]}"
 
 # Ansible refuses the non-blocking descriptors that some CI systems pass.
 (cd sites/ansible && LC_ALL=C.UTF-8 ansible-lint -q --offline --nocolor playbooks </dev/null 2>&1 | cat)
