@@ -29,7 +29,7 @@ need_packages() {
       iso) wanted+=(mtools binutils isolinux syslinux-common xorriso openssh-client) ;;
       lan) wanted+=(dnsmasq-base openssh-client genisoimage mtools) ;;
       lint) wanted+=(shellcheck mypy pyflakes3 python3-typeshed python3-jinja2 python3-dnspython ansible-lint php-cli php-xml debian-archive-keyring) ;;
-      python) wanted+=(python3 python3-pytest python3-jinja2 python3-pymysql php-cli) ;;
+      python) wanted+=(bzip2 python3 python3-pytest python3-jinja2 python3-pymysql php-cli) ;;
       sitehost) wanted+=(mmdebstrap systemd-container apt-utils debian-archive-keyring zip unzip procps ansible-core openssh-client python3-dnspython) ;;
       compose) wanted+=(podman podman-compose netavark aardvark-dns iptables runc) ;;
       stock) wanted+=(mmdebstrap libnss3-tools) ;;
