@@ -115,6 +115,9 @@ if [ ! -e "$out/bundle.json" ]; then
   find "$tree" -exec touch -h -d @0 {} +
   (cd "$tree" && find . -mindepth 1 -printf '%P\n' | LC_ALL=C sort | cpio --quiet --reproducible -o -H newc -R 0:0) > "$work/initramfs.cpio"
   zstd -q -19 --no-progress -T1 "$work/initramfs.cpio" -o "$result/initramfs.cpio.zst"
+  # QEMU's microvm loads the initramfs into the last pages of memory, over the firmware's ACPI tables unless its size leaves them room.
+  # A multiple of the page size leaves the whole last page free, and the kernel skips the padding.
+  truncate -s %4096 "$result/initramfs.cpio.zst"
   gzip -9nc "$work/initramfs.cpio" > "$result/initramfs.cpio.gz"
   [ "$(stat -c %s "$work/initramfs.cpio")" -le $((20 << 20)) ] || die "the initramfs is larger than 20 MiB"
 
