@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vt.edge.sniff.Hellos;
 import dev.vt.edge.table.Tables;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -101,10 +102,13 @@ class DifferentialTest {
             assertThat(destination(port, hello, split)).as("split at %d", split).isEqualTo("B");
         }
         byte[] message = Hellos.unwrapped(hello);
+        int limit = RelaySettings.standard(InetAddress.getLoopbackAddress()).maxSniffBytes();
         for (int length = 1; length <= 64; length++) {
-            assertThat(destination(port, Hellos.records(message, length), 0))
+            // With OpenSSL 3.5's post-quantum key share, the headers of one-byte records exceed the limit.
+            byte[] records = Hellos.records(message, length);
+            assertThat(destination(port, records, 0))
                     .as("records of %d", length)
-                    .isEqualTo("B");
+                    .isEqualTo(records.length <= limit ? "B" : NOWHERE);
         }
     }
 

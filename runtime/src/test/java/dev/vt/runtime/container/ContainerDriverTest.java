@@ -95,6 +95,8 @@ class ContainerDriverTest extends VmDriverContract {
         for (String child : List.of("state", "run", "oci/crun", "oci/runc")) {
             found.addAll(directories(directory.resolve(child)));
         }
+        // Newer versions of crun keep compiled seccomp filters here, for all containers.
+        found.remove(directory.resolve("oci/crun/.cache").toString());
         try (Stream<Path> hierarchies = Files.list(Path.of("/sys/fs/cgroup"))) {
             for (Path hierarchy : hierarchies.filter(Files::isDirectory).toList()) {
                 found.addAll(directories(hierarchy.resolve(CGROUPS)));

@@ -66,6 +66,12 @@ public final class FakeInstallation {
                 fi
             done
             mkdir "$root/usr" "$root/proc" "$root/double" "$root/java"
+            # Debian's JDK links its configuration to /etc.
+            for configuration in /etc/java-*; do
+                [ -d "$configuration" ] || continue
+                install -d -m 0755 "$root/etc"
+                cp -a "$configuration" "$root/etc/"
+            done
             mount --bind /usr "$root/usr"
             mount --bind '@DOUBLE@' "$root/double"
             mount --bind '@JAVA@' "$root/java"
