@@ -53,9 +53,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ControlPlane implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ControlPlane.class);
-    /** Each is a PostgreSQL process with caches of its own, which a small machine has no cores to keep busy. */
-    private static final int READ_CONNECTIONS =
-            Math.clamp(4L * Runtime.getRuntime().availableProcessors(), 8, 16);
 
     private final ServerOptions options;
     private final Domains domains;
@@ -125,7 +122,7 @@ public final class ControlPlane implements AutoCloseable {
                 () -> group.openStore(
                         domains.projections,
                         domains.schemas,
-                        new EventStore.Config(READ_CONNECTIONS, cluster.metrics, credentialChanges)));
+                        new EventStore.Config(16, cluster.metrics, credentialChanges)));
         running.push(cluster.store);
         cluster.config.start();
         running.push(cluster.config);
