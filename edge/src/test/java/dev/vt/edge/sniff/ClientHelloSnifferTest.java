@@ -34,15 +34,18 @@ class ClientHelloSnifferTest {
     @Test
     void helloInRecordsOfAnySizeByteByByteGivesTheSameName() {
         byte[] message = Hellos.unwrapped(Hellos.ofJava(HOST));
+        // A hello with a post-quantum key share needs more than 8 KiB in one-byte records.
+        int limit = 16384;
         for (int size = 1; size <= 64; size++) {
             byte[] records = Hellos.records(message, size);
-            ClientHelloSniffer sniffer = new ClientHelloSniffer(8192);
+            ClientHelloSniffer sniffer = new ClientHelloSniffer(limit);
             for (int i = 0; i < records.length - 1; i++) {
                 assertThat(sniffer.feed(ByteBuffer.wrap(records, i, 1))).isEqualTo(Sniffed.MORE);
             }
             assertThat(sniffer.feed(ByteBuffer.wrap(records, records.length - 1, 1)))
                     .isEqualTo(NAMED);
-            assertThat(sniff(records)).isEqualTo(NAMED);
+            assertThat(new ClientHelloSniffer(limit).feed(ByteBuffer.wrap(records)))
+                    .isEqualTo(NAMED);
         }
     }
 
