@@ -97,8 +97,8 @@ class BackupsTest {
     @Test
     void aBackupOfARunningServerRestoresIntoAnEmptyOne() throws IOException {
         backUp();
-        assertThat(verify(file, server.dataDir(), null, null)).as(output()).isZero();
         Verification original = server.control().store().store().verify();
+        assertThat(verify(file, server.dataDir(), null, null)).as(output()).isZero();
 
         Path target = temp.resolve("restored");
         Path key = server.dataDir().resolve("master.key");
@@ -113,7 +113,10 @@ class BackupsTest {
                         catalogue.projections(),
                         catalogue.schemas(),
                         EventStore.Config.DEFAULT)) {
-            List<StoredEvent> before = events(server.control().store().store());
+            // The server has kept running, and may have raised alerts since.
+            List<StoredEvent> before = events(server.control().store().store()).stream()
+                    .filter(event -> event.eventId() <= original.head())
+                    .toList();
             List<StoredEvent> after = events(store);
             assertThat(after.subList(0, before.size())).isEqualTo(before);
             assertThat(after.subList(before.size(), after.size()))
