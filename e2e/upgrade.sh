@@ -233,7 +233,9 @@ step_restore_volume() {
 restore_into() {
   use "$current"
   stop_role TERM server
-  on 1 ./vt server restore --data-dir "$1" --master-key-file "$home/server/master.key" "${@:2}" >&2
+  expect_exit 0 on 1 ./vt server restore --data-dir "$1" --master-key-file "$home/server/master.key" "${@:2}"
+  cat "$work/err" "$work/out" >&2
+  ! grep -q ' WARN ' "$work/err" "$work/out" || fail "the restore of an intact backup logged a warning"
   start_server "$1"
   expect_within 300 serves
   expect_within 60 prints DATABASE_URL operator secrets list --app hello

@@ -25,6 +25,7 @@ import org.jdbi.v3.postgres.PostgresPlugin;
  */
 final class Database implements AutoCloseable {
     static final String LIVE = "live";
+    private static final int IDLE_CONNECTIONS = 2;
     private static final Set<String> DUPLICATE_STATES = Set.of("42710", "23505");
 
     /**
@@ -60,9 +61,11 @@ final class Database implements AutoCloseable {
         config.setDataSource(address.dataSource());
         config.setPoolName("vt-views");
         config.setMaximumPoolSize(readConnections);
-        config.setMinimumIdle(Math.min(2, readConnections));
-        // Each connection is a PostgreSQL process with several MiB of caches.
-        config.setIdleTimeout(Duration.ofSeconds(30).toMillis());
+        if (readConnections > IDLE_CONNECTIONS) {
+            // Each connection is a PostgreSQL process with several MiB of caches.
+            config.setMinimumIdle(IDLE_CONNECTIONS);
+            config.setIdleTimeout(Duration.ofSeconds(30).toMillis());
+        }
         config.setReadOnly(true);
         // Set per session, which saves each read two round trips.
         config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
