@@ -2,6 +2,7 @@ package dev.vt.control.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.registry.PullTokens;
 import dev.vt.control.apps.registry.RegistrySettings;
@@ -369,7 +370,19 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         return new TestClient(http, control().httpPort(), contract(), token);
     }
 
-    /** Marks a node as offline, as the leader does when heartbeats stop. */
+    /** Marks a node as offline for the rest of the test. Also raises the heartbeats that any node needs to return. */
+    public void nodeIsLost(String nodeId) {
+        String path = "/v1/cluster/config";
+        JsonNode current = operator().get(path).json();
+        ObjectNode changed = Json.object().set("document", current.path("document"));
+        changed.withObject("/document/detection").put("heartbeats_to_return", 100);
+        TestReply reply =
+                operator().ifMatch(current.path("resource_version").asLong()).put(path, changed);
+        assertThat(reply.status()).as(reply.toString()).isEqualTo(200);
+        nodeIsOffline(nodeId);
+    }
+
+    /** Marks a node as offline, as the leader does when heartbeats stop. Recent heartbeats can bring it back. */
     public void nodeIsOffline(String nodeId) {
         ObjectNode offline = Json.object().put("state", "active").put("health", "offline");
         offline.putObject("signals");

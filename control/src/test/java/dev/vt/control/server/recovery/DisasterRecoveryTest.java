@@ -205,8 +205,8 @@ class DisasterRecoveryTest {
                         .filter(vm -> vm.runEpoch() == 2)
                         .isPresent());
         PlannedVm secondRun = planned(first, rebooted.vmId()).orElseThrow();
-        server.nodeIsOffline(second.id());
-        server.nodeIsOffline(lost.id());
+        server.nodeIsLost(second.id());
+        server.nodeIsLost(lost.id());
         PlannedVm cloned = runningVm(first, "cloned");
         String clonedAddress = Objects.requireNonNull(cloned.spec()).network().address();
         String instanceId = "inst_" + "0".repeat(26);

@@ -268,7 +268,7 @@ class MoveHandlersTest {
         backUp(from);
         await("restores", () -> job(to, VolumeJob.Kind.RESTORE) != null);
         to.close();
-        server.nodeIsOffline(to.id());
+        server.nodeIsLost(to.id());
         await("failed", () -> step(move).equals("failed node_offline"));
         await("running again", () -> from.running().size() == 1);
     }
@@ -310,7 +310,7 @@ class MoveHandlersTest {
         List<String> ids = List.of(volume().path("id").asText(), blank("second"));
         assertThat(attach(ids.getLast()).status()).isLessThan(300);
         from.close();
-        server.nodeIsOffline(from.id());
+        server.nodeIsLost(from.id());
         server.operator().delete("/v1/nodes/" + from.id() + "?force=true");
         for (String id : ids) {
             TestReply adopted = shop.client()
@@ -333,7 +333,7 @@ class MoveHandlersTest {
                 .as("two nodes with one volume are two writers")
                 .isEqualTo("invalid_state");
         from.close();
-        server.nodeIsOffline(from.id());
+        server.nodeIsLost(from.id());
         assertThat(server.operator()
                         .delete("/v1/nodes/" + from.id() + "?force=true")
                         .receiptStatus())

@@ -121,7 +121,7 @@ class VolumeHandlersTest {
         assertThat(used.json().at("/details/users/0").asText()).isEqualTo(id);
 
         node.close();
-        server.nodeIsOffline(node.id());
+        server.nodeIsLost(node.id());
         assertThat(server.operator()
                         .delete("/v1/nodes/" + node.id() + "?force=true")
                         .receiptStatus())
