@@ -9,6 +9,21 @@ export VT_DEV_RUN_DIR=${VT_DEV_RUN_DIR:-/run/vt-e2e}
 export VT_DEV_HTTP_PORT=${VT_DEV_HTTP_PORT:-18440}
 export VT_DEV_GRPC_PORT=${VT_DEV_GRPC_PORT:-18441}
 source scripts/common.sh
+source e2e/lib/hosts.sh
+hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-core}
+hosts_count=1
+hosts_ipv4=yes
+
+# The steps run in a network namespace, because an installation of ./dev up listens on the same ports. The build needs the machine's network.
+if [ "$(ip netns identify)" != "$(host 1)" ]; then
+  need_packages build run
+  build_all
+  [ "${VT_E2E_KEEP:-no}" != no ] || trap hosts_down EXIT
+  [ -e "/run/netns/$(host 1)" ] || hosts_up
+  (as_node 1 e2e/run.sh "$@")
+  exit
+fi
+
 source e2e/lib/assert.sh
 source e2e/steps.sh
 
