@@ -7,6 +7,7 @@ import dev.vt.runtime.VmSpec.Disk;
 import dev.vt.runtime.container.ContainerConfig;
 import dev.vt.runtime.container.ContainerDriver;
 import dev.vt.runtime.testing.KernelBundles;
+import dev.vt.runtime.testing.TestCgroups;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limits on what root in a container can do to its host. Needs root, and crun or runc. */
@@ -31,8 +33,9 @@ final class HostileContainerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final long MEMORY = 64L << 20;
     private static final long SCRATCH = 32L << 20;
-    private static final String CGROUPS =
-            "vt-hostile-" + ProcessHandle.current().pid();
+
+    @RegisterExtension
+    static final TestCgroups CGROUPS = new TestCgroups("hostile");
 
     @TempDir
     Path directory;
@@ -52,7 +55,7 @@ final class HostileContainerTest {
                 defaults.bundle(),
                 true,
                 defaults.firstUid(),
-                CGROUPS,
+                CGROUPS.parent(),
                 defaults.runtimes()));
         Path image = GuestVm.buildImage(directory);
         scratch = directory.resolve("scratch");
@@ -211,7 +214,7 @@ final class HostileContainerTest {
     private static List<ProcessHandle> processes() {
         List<ProcessHandle> found = new ArrayList<>();
         for (String hierarchy : List.of("pids", ".")) {
-            Path group = Path.of("/sys/fs/cgroup", hierarchy, CGROUPS, ID, "cgroup.procs");
+            Path group = Path.of("/sys/fs/cgroup", hierarchy, CGROUPS.parent(), ID, "cgroup.procs");
             if (Files.exists(group)) {
                 try {
                     Files.readAllLines(group)

@@ -6,6 +6,7 @@ import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverContract;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.testing.KernelBundles;
+import dev.vt.runtime.testing.TestCgroups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +17,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract with real containers: needs root, crun or runc, and a kernel bundle ({@code guest/bundle.sh}). */
 @Tag("slow")
 class ContainerDriverTest extends VmDriverContract {
     private static final Path BUNDLE = KernelBundles.find();
-    private static final String CGROUPS = "vt-test-" + ProcessHandle.current().pid();
+
+    @RegisterExtension
+    static final TestCgroups CGROUPS = new TestCgroups("container");
 
     @TempDir
     static Path directory;
@@ -55,7 +59,7 @@ class ContainerDriverTest extends VmDriverContract {
                 defaults.bundle(),
                 defaults.allowed(),
                 defaults.firstUid(),
-                CGROUPS,
+                CGROUPS.parent(),
                 runtimes);
     }
 
@@ -99,10 +103,10 @@ class ContainerDriverTest extends VmDriverContract {
         found.remove(directory.resolve("oci/crun/.cache").toString());
         try (Stream<Path> hierarchies = Files.list(Path.of("/sys/fs/cgroup"))) {
             for (Path hierarchy : hierarchies.filter(Files::isDirectory).toList()) {
-                found.addAll(directories(hierarchy.resolve(CGROUPS)));
+                found.addAll(directories(hierarchy.resolve(CGROUPS.parent())));
             }
         }
-        found.addAll(directories(Path.of("/sys/fs/cgroup", CGROUPS)));
+        found.addAll(directories(Path.of("/sys/fs/cgroup", CGROUPS.parent())));
         ProcessHandle.allProcesses()
                 .filter(process -> process.info().commandLine().orElse("").contains("--container inst_contract"))
                 .forEach(process -> found.add("process " + process.pid()));

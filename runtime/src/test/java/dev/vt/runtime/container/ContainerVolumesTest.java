@@ -11,6 +11,7 @@ import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmSpec.Disk;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.testing.KernelBundles;
+import dev.vt.runtime.testing.TestCgroups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +37,9 @@ class ContainerVolumesTest {
     private static final String ID = "inst_volumes" + ProcessHandle.current().pid();
     private static final String UUID = "aaaaaaaa-0000-4000-8000-000000000001";
     private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    @RegisterExtension
+    static final TestCgroups CGROUPS = new TestCgroups("volumes");
 
     @TempDir
     Path directory;
@@ -60,7 +65,7 @@ class ContainerVolumesTest {
                 BUNDLE,
                 true,
                 defaults.firstUid(),
-                "vt-test-" + ProcessHandle.current().pid(),
+                CGROUPS.parent(),
                 List.of(runtime)));
         volumes = driver.hostVolumes().orElseThrow();
     }

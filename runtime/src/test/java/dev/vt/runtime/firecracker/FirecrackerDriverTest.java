@@ -13,6 +13,7 @@ import dev.vt.runtime.firecracker.fake.FakeInstallation;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.NetworkNamespace;
 import dev.vt.runtime.testing.KernelBundles;
+import dev.vt.runtime.testing.TestCgroups;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -35,9 +37,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FirecrackerDriverTest extends VmDriverContract {
     private static final Path BUNDLE = KernelBundles.find();
-    private static final String CGROUPS =
-            "vt-test-fc-" + ProcessHandle.current().pid();
     private static final String ID = "inst_contract_fc";
+
+    @RegisterExtension
+    static final TestCgroups CGROUPS = new TestCgroups("firecracker");
 
     @TempDir
     static Path directory;
@@ -61,7 +64,7 @@ class FirecrackerDriverTest extends VmDriverContract {
                 // The fake does not use KVM, and not every test machine has it.
                 Path.of("/dev/null"),
                 66_000,
-                CGROUPS);
+                CGROUPS.parent());
     }
 
     @Override
@@ -258,7 +261,7 @@ class FirecrackerDriverTest extends VmDriverContract {
     @Override
     protected List<String> leftovers() throws IOException {
         return leftovers(
-                CGROUPS,
+                CGROUPS.parent(),
                 Stream.of("state", "run", "jail/firecracker")
                         .map(directory::resolve)
                         .toList());

@@ -19,6 +19,7 @@ import dev.vt.runtime.channel.NoGuestEvents;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.NetworkNamespace;
 import dev.vt.runtime.testing.KernelBundles;
+import dev.vt.runtime.testing.TestCgroups;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -36,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +46,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("roles")
 class QemuDriverTest extends VmDriverContract {
     private static final Path BUNDLE = KernelBundles.find();
-    private static final String CGROUPS = "vt-test-" + ProcessHandle.current().pid();
+
+    @RegisterExtension
+    static final TestCgroups CGROUPS = new TestCgroups("qemu");
+
+    @RegisterExtension
+    static final TestCgroups CGROUPS_ELSEWHERE = new TestCgroups("qemu-elsewhere");
 
     /** Shared by all tests, so that the self-test runs once. */
     @TempDir
@@ -52,12 +59,12 @@ class QemuDriverTest extends VmDriverContract {
 
     @Override
     protected VmDriver newDriver() {
-        return driver("", 64_100, CGROUPS);
+        return driver("", 64_100, CGROUPS.parent());
     }
 
     @Override
     protected VmDriver newDriverElsewhere() {
-        return driver("elsewhere-", 65_100, CGROUPS + "-elsewhere");
+        return driver("elsewhere-", 65_100, CGROUPS_ELSEWHERE.parent());
     }
 
     private static VmDriver driver(String prefix, int firstUid, String cgroups) {
@@ -335,7 +342,7 @@ class QemuDriverTest extends VmDriverContract {
                 BUNDLE,
                 allowEmulation,
                 64_100,
-                CGROUPS,
+                CGROUPS.parent(),
                 qemu.toString()))) {
             return driver.selfTest();
         }
@@ -476,7 +483,7 @@ class QemuDriverTest extends VmDriverContract {
                 .filter(process -> process.info().commandLine().orElse("").contains("vt-" + PREFIX))
                 .forEach(process -> found.add("process " + process.pid()));
         for (String hierarchy : List.of("memory", "cpu", "pids", "systemd", ".")) {
-            Path groups = Path.of("/sys/fs/cgroup", hierarchy, CGROUPS);
+            Path groups = Path.of("/sys/fs/cgroup", hierarchy, CGROUPS.parent());
             if (Files.isDirectory(groups)) {
                 try (Stream<Path> entries = Files.list(groups)) {
                     entries.filter(entry -> Files.isDirectory(entry))
