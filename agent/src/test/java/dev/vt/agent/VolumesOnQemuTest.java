@@ -19,6 +19,27 @@ import org.junit.jupiter.api.Test;
 
 /** Tests volumes in real microVMs. */
 class VolumesOnQemuTest extends NodeWithVolumes {
+    @Test
+    void aHostShutdownGivesTheWorkloadItsGracePeriodAndUnmountsItsVolume() {
+        // The handler takes longer than the default grace period of 10 seconds.
+        String script = """
+                trap 'sleep 12; echo flushed > /data/a/last; exit' TERM
+                httpd -p 0.0.0.0:8080
+                while :; do sleep 1; done""";
+        Workloads slow =
+                writer(1).argv("/bin/sh", "-c", script).stopGrace(60).mounts(mount(A, UUID_A, "/data/a", false));
+        plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE)), slow.running(1));
+        server.awaitStatus(slow.id(), "ready", BOOT);
+
+        assertThat(agent.stopWithVms()).isZero();
+
+        assertThat(HostCommand.run(
+                        List.of("debugfs", "-R", "cat /last", device(A).toString())))
+                .contains("flushed");
+        assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device(A).toString())))
+                .doesNotContain("needs_recovery");
+    }
+
     /** The lifecycle of a volume: created, written, detached, attached to the next instance, grown, deleted. */
     @Test
     void bytesOutliveTheInstanceThatWroteThem() throws Exception {

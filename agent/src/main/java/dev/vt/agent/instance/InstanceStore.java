@@ -3,6 +3,9 @@ package dev.vt.agent.instance;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.kernel.Json;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Reads and writes the state files of instances. Only an instance's actor writes its file. */
 public final class InstanceStore {
@@ -23,6 +26,19 @@ public final class InstanceStore {
 
     StateFiles.Found<InstanceRecord> load() {
         return StateFiles.readAll(directory, InstanceRecord.class);
+    }
+
+    /** Returns, for each instance that has a VM, how long its workload may take to exit after the stop signal. */
+    public Map<String, Duration> stopGraces() {
+        Map<String, Duration> graces = new HashMap<>();
+        for (InstanceRecord record : load().records()) {
+            if (record.phase().hasVm()) {
+                graces.put(
+                        record.id(),
+                        Duration.ofSeconds(record.workload().lifecycle().stopGraceS()));
+            }
+        }
+        return graces;
     }
 
     /**

@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -32,7 +34,9 @@ import org.slf4j.LoggerFactory;
 public final class VmShutdown {
     private static final Logger log = LoggerFactory.getLogger(VmShutdown.class);
     private static final Duration HELLO = Duration.ofSeconds(15);
-    private static final Duration GRACE = Duration.ofSeconds(10);
+    private static final Duration GUEST_AGENT = Duration.ofSeconds(10);
+    /** For a VM without a state file, such as a standby. */
+    private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
 
     private VmShutdown() {}
 
@@ -43,15 +47,20 @@ public final class VmShutdown {
     public static void stopAll(
             VmDrivers drivers, List<Path> objectFiles, Path scratchDir, Path secrets, NodeIdentity identity)
             throws InterruptedException {
+        List<InstanceStore> stores =
+                objectFiles.stream().map(InstanceStore::new).toList();
+        Map<String, Duration> graces = new HashMap<>();
+        stores.forEach(store -> graces.putAll(store.stopGraces()));
         List<Thread> stops = new ArrayList<>();
         for (VmState vm : drivers.adopt()) {
             VmDriver driver = drivers.of(vm.id(), Optional.empty());
-            stops.add(Thread.ofVirtual().name("stop/" + vm.id()).start(() -> stop(driver, vm)));
+            Duration grace = graces.getOrDefault(vm.id(), DEFAULT_GRACE);
+            stops.add(Thread.ofVirtual().name("stop/" + vm.id()).start(() -> stop(driver, vm, grace)));
         }
         for (Thread stop : stops) {
             stop.join();
         }
-        objectFiles.forEach(directory -> new InstanceStore(directory).markAllForBoot());
+        stores.forEach(InstanceStore::markAllForBoot);
         TapNetwork network = new TapNetwork(identity.nodeId(), () -> false);
         network.retainOnly(Set.of());
         network.releaseHost(identity.overlayIpv6());
@@ -59,10 +68,12 @@ public final class VmShutdown {
         SecretVersions.forget(secrets);
     }
 
-    private static void stop(VmDriver driver, VmState vm) {
+    private static void stop(VmDriver driver, VmState vm, Duration grace) {
         try {
-            if (vm.phase() == VmState.Phase.RUNNING && !stopsByGuestAgent(driver, vm)) {
-                askToStop(driver, vm);
+            if (vm.phase() == VmState.Phase.RUNNING
+                    && !stopsByGuestAgent(driver, vm)
+                    && !stopsOnRequest(driver, vm, grace)) {
+                log.warn("vm did not stop in time, killing it vm={}", vm.id());
             }
         } catch (VmDriverException | IOException e) {
             log.warn("could not stop vm cleanly, killing it vm={}", vm.id(), e);
@@ -80,19 +91,21 @@ public final class VmShutdown {
             if (agent == null || !agent.isListening()) {
                 return false;
             }
-            if (agent.isFrozen(GRACE)) {
-                agent.thaw(GRACE);
+            if (agent.isFrozen(GUEST_AGENT)) {
+                agent.thaw(GUEST_AGENT);
             }
-            agent.shutDown(GRACE);
+            agent.shutDown(GUEST_AGENT);
         } catch (IOException e) {
             log.info("guest agent does not respond vm={}", vm.id());
             return false;
         }
-        return driver.awaitExit(vm.id(), GRACE);
+        return driver.awaitExit(vm.id(), GUEST_AGENT);
     }
 
     /** Sends a stop request, or presses the power button of a guest without vt's init. */
-    private static void askToStop(VmDriver driver, VmState vm) throws IOException, InterruptedException {
+    private static boolean stopsOnRequest(VmDriver driver, VmState vm, Duration grace)
+            throws IOException, InterruptedException {
+        Duration timeout = grace.plus(Timeouts.EXIT);
         try (GuestChannel channel = GuestChannel.open(
                 driver.control(vm.id()),
                 vm.id(),
@@ -100,11 +113,13 @@ public final class VmShutdown {
                 Long.MAX_VALUE,
                 HELLO,
                 new NoGuestEvents("servers_unreachable"))) {
-            channel.stop(GRACE);
+            channel.stop(grace);
+            // The channel stays open, because closing it discards a request that has not been written yet.
+            return driver.awaitExit(vm.id(), timeout);
         } catch (ChannelException e) {
             log.info("guest does not respond, pressing the power button vm={}", vm.id());
             driver.pressPowerButton(vm.id());
+            return driver.awaitExit(vm.id(), timeout);
         }
-        driver.awaitExit(vm.id(), GRACE.plus(Timeouts.EXIT));
     }
 }

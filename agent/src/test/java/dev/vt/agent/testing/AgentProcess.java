@@ -6,6 +6,7 @@ import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.network.HostNetwork;
 import dev.vt.agent.network.TapNetwork;
 import dev.vt.agent.node.Agent;
+import dev.vt.agent.node.AgentCommands;
 import dev.vt.agent.node.AgentOptions;
 import dev.vt.agent.node.NodeDrivers;
 import dev.vt.identity.ServerAddress;
@@ -129,6 +130,12 @@ public final class AgentProcess implements AutoCloseable {
         }
         rememberSelfTest();
         removeGroups();
+    }
+
+    /** Does what a shutdown of the host does, and returns the exit code of {@code vt agent stop-vms}. */
+    public int stopWithVms() {
+        close();
+        return AgentCommands.stopVms(options(arguments));
     }
 
     /** Stops the agent and removes the node from the host, including anything left by a failed test. */

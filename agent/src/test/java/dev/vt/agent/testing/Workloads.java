@@ -120,6 +120,12 @@ public record Workloads(
                 mounts);
     }
 
+    public Workloads stopGrace(int seconds) {
+        Lifecycle patient = new Lifecycle("TERM", seconds, "always", 3, 2);
+        return new Workloads(
+                id, repository, digest, argv, health, secrets, patient, address, memoryBytes, boot, mounts);
+    }
+
     public Workloads sleepAfter(int seconds) {
         Lifecycle sleeping = new Lifecycle("TERM", 5, "always", 3, 2, false, seconds);
         return new Workloads(
