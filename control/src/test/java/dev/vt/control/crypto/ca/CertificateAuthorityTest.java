@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vt.testkit.TestClock;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Date;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CertificateAuthorityTest {
     private static final String CLUSTER = "cls_00000000000000000000000001";
@@ -34,6 +38,29 @@ class CertificateAuthorityTest {
         assertThat(member.getSubjectAlternativeNames())
                 .containsExactly(List.of(6, "vt://" + CLUSTER + "/node/" + NODE));
         assertThat(member.getNotAfter()).isEqualTo(Date.from(clock.instant().plus(Duration.ofDays(30))));
+    }
+
+    /** Python 3.13 verifies with this option of OpenSSL by default. */
+    @Test
+    void certificatesPassStrictVerification(@TempDir Path directory) throws Exception {
+        CertificateAuthority current = CertificateAuthority.create(() -> life, Clock.systemUTC());
+        Files.writeString(directory.resolve("ca.pem"), current.pem());
+        List<X509Certificate> issued = List.of(
+                current.serverIdentity(List.of("localhost"), List.of("::1"))
+                        .chain()
+                        .getFirst(),
+                current.routeIdentity("app.example.test").chain().getFirst(),
+                current.newServer("srv_1", CLUSTER, List.of("localhost")).certificate(),
+                current.signMember(TestRequests.request(TestRequests.keyPair("secp256r1")), NODE, "node", CLUSTER));
+
+        for (X509Certificate certificate : issued) {
+            Files.writeString(directory.resolve("leaf.pem"), CertificateAuthority.pem(certificate));
+            Process openssl = new ProcessBuilder("openssl", "verify", "-x509_strict", "-CAfile", "ca.pem", "leaf.pem")
+                    .directory(directory.toFile())
+                    .redirectErrorStream(true)
+                    .start();
+            assertThat(openssl.inputReader().lines()).containsExactly("leaf.pem: OK");
+        }
     }
 
     @Test
