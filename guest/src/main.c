@@ -34,6 +34,7 @@
 #include "net.h"
 #include "process.h"
 #include "template.h"
+#include "thrashing.h"
 
 enum {
     PORT_WAIT_MS = 10000,
@@ -307,6 +308,7 @@ static int run_as_pid1(void) {
     watch_signals();
     log_init();
     ipv4_ports_init();
+    thrashing_watch();
     if (!mounted || !modules_load("base", why, sizeof why) || !modules_load(transport, why, sizeof why)) {
         boot_fail("driver_start_failed", "handshake", why);
     } else if (!open_transport()) {

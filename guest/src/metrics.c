@@ -35,15 +35,25 @@ static unsigned long long processes(const char *loadavg) {
 }
 
 // What the machine's own kernel says of it.
+struct machine_memory metrics_machine_memory(void) {
+    char text[4096] = "";
+    file_read("/proc/meminfo", text, sizeof text);
+    return (struct machine_memory){
+        .total_bytes = number_after(text, "MemTotal:") * 1024,
+        .available_bytes = number_after(text, "MemAvailable:") * 1024,
+        .free_bytes = number_after(text, "MemFree:") * 1024,
+        .cache_bytes = (number_after(text, "Active(file):") + number_after(text, "Inactive(file):")) * 1024,
+    };
+}
+
 static void machine_usage(struct buf *out) {
-    char memory[4096] = "";
+    struct machine_memory memory = metrics_machine_memory();
     char stat[512] = "";
     char load[128] = "";
-    file_read("/proc/meminfo", memory, sizeof memory);
     file_read("/proc/stat", stat, sizeof stat);
     file_read("/proc/loadavg", load, sizeof load);
     buf_format(out, ",\"memory_total_bytes\":%llu,\"memory_available_bytes\":%llu,\"cpu_millis\":%llu,\"processes\":%llu",
-               number_after(memory, "MemTotal:") * 1024, number_after(memory, "MemAvailable:") * 1024, busy_ms(stat), processes(load));
+               memory.total_bytes, memory.available_bytes, busy_ms(stat), processes(load));
 }
 
 void metrics_message(struct buf *out) {

@@ -10,7 +10,6 @@
 #include <sys/mount.h>
 #include <sys/random.h>
 #include <sys/stat.h>
-#include <sys/utsname.h>
 #include <unistd.h>
 
 #include "buf.h"
@@ -60,14 +59,8 @@ bool mounts_early(char *why, size_t why_size) {
         mkdir(layers[i], 0755);  // mount_at tries again, and says why not
     }
     file_write_existing("/sys/fs/cgroup/cgroup.subtree_control", "+memory");
-    // Out of memory means a kill, not a guest that reads its programs from disk again and again: what was used in the last
-    // second is not evicted, and if that does not fit the kernel kills. Kernels without this only take longer.
-    if (file_write_existing("/sys/kernel/mm/lru_gen/enabled", "y")) {
-        // Only on Debian 12's kernel: that of Debian 13 would run the OOM killer in a young guest that still has free memory.
-        struct utsname kernel;
-        bool protect = uname(&kernel) == 0 && strncmp(kernel.release, "6.1.", 4) == 0;
-        file_write_existing("/sys/kernel/mm/lru_gen/min_ttl_ms", protect ? "1000" : "0");
-    }
+    // The default of Debian 13's kernel, so that both kernels reclaim memory alike.
+    file_write_existing("/sys/kernel/mm/lru_gen/enabled", "y");
     unlink("/dev/ptmx");
     const char *const links[][2] = {{"pts/ptmx", "/dev/ptmx"},
                                     {"/proc/kcore", "/dev/core"},

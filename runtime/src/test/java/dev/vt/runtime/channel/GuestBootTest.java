@@ -311,9 +311,8 @@ final class GuestBootTest {
 
     @Test
     void anOutOfMemoryKillIsToldApart() throws Exception {
-        // Large steps: with small ones, the kernel can evict and reload awk's code for minutes before it kills
-        // anything.
-        String script = "exec awk 'BEGIN { s = \"x\"; for (n = 0; n < 24; n++) s = s s; for (;;) a[i++] = s i }'";
+        // With small steps, the kernel alone would evict and reload awk's code for minutes before it kills anything.
+        String script = "exec awk 'BEGIN { s = \"x\"; for (n = 0; n < 14; n++) s = s s; for (;;) a[i++] = s i }'";
         try (GuestChannel channel = configured(script)) {
             events.await(GuestStatus.Started.class);
             Await.until(TIMEOUT, () -> events.statuses().stream().anyMatch(GuestStatus.Exited.class::isInstance));
