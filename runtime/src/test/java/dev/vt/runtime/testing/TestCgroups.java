@@ -23,7 +23,9 @@ public final class TestCgroups implements AfterAllCallback {
 
     @Override
     public void afterAll(ExtensionContext context) throws IOException {
-        try (Stream<Path> hierarchies = Stream.concat(Stream.of(ROOT), Files.list(ROOT))) {
+        Files.deleteIfExists(ROOT.resolve(parent));
+        // With cgroup v1, each controller has a hierarchy of its own.
+        try (Stream<Path> hierarchies = Files.list(ROOT)) {
             for (Path hierarchy : hierarchies.filter(Files::isDirectory).toList()) {
                 Files.deleteIfExists(hierarchy.resolve(parent));
             }
