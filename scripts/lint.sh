@@ -7,4 +7,5 @@ need_packages build
 
 scripts/lint-scripts.sh
 scripts/console.sh check
-maven -q -T 2 -P lint spotless:check process-test-classes
+# Not -q, which would also hide the warnings that fail the build.
+maven -T 2 -P lint spotless:check process-test-classes | sed '/^\[INFO\]/d'
