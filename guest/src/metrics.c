@@ -34,7 +34,6 @@ static unsigned long long processes(const char *loadavg) {
     return slash ? strtoull(slash + 1, NULL, 10) : 0;
 }
 
-// What the machine's own kernel says of it.
 struct machine_memory metrics_machine_memory(void) {
     char text[4096] = "";
     file_read("/proc/meminfo", text, sizeof text);
@@ -46,6 +45,7 @@ struct machine_memory metrics_machine_memory(void) {
     };
 }
 
+// What the machine's own kernel says of it.
 static void machine_usage(struct buf *out) {
     struct machine_memory memory = metrics_machine_memory();
     char stat[512] = "";
