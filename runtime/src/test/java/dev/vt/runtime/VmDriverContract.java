@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 public abstract class VmDriverContract {
     /** The id prefix of this test's VMs, unique on this machine. */
-    protected static final String PREFIX =
+    public static final String PREFIX =
             "inst_contract" + ProcessHandle.current().pid() + "_";
 
     private static final AtomicInteger IDS = new AtomicInteger();
