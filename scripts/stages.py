@@ -20,6 +20,7 @@ SLOWEST_SHOWN = 10
 
 class StageSet(Enum):
     DEFAULT = "default"
+    EXTENDED = "extended"
     FURTHER = "further"
     MANUAL = "manual"
 

@@ -7,7 +7,8 @@ source scripts/common.sh
 usage() {
   cat << 'EOF'
 Usage: ./dev test                  the default stages
-       ./dev test release          the default and all further stages
+       ./dev test extended         the stages that CI always runs after them, with the linters
+       ./dev test release          the default, extended and further stages
        ./dev test further MINUTES [BASE]
                                    the further stages that fit: one by rotation, then those that changes since the commit BASE affect
                                    (default: the commits of the last day)
@@ -46,7 +47,7 @@ case "$selection" in
     cd "${VT_CALLER_DIRECTORY:-$OLDPWD}"
     PYTHONPATH=$root/sites/host exec python3 -B "$root/sites/tests/rewrite_cases.py" "$2"
     ;;
-  all | release) [ $# -le 1 ] || die "./dev test $selection takes no arguments" ;;
+  all | extended | release) [ $# -le 1 ] || die "./dev test $selection takes no arguments" ;;
   further) [[ ${2:-} =~ ^[0-9]+$ ]] || die "usage: ./dev test further MINUTES [BASE]" ;;
   *)
     if ! grep -qxF -- "$selection" <<< "$(stages_in '.*')"; then
@@ -74,7 +75,7 @@ stage_fast() {
   maven -T 2 test
 }
 
-# In a whole run, the linters get the CPU time that the tests leave idle, and their result is the last stage.
+# In the extended stages, the linters get the CPU time that the tests leave idle, so lint is the last of them in the table.
 lint_log=target/lint.log
 start_lint() {
   need_packages lint
@@ -456,17 +457,20 @@ run_stage() {
   times+=("$(printf '%6d s  %s' $((EPOCHSECONDS - began)) "$1")")
 }
 
-run_default_stages() {
-  start_lint
-  for stage in $(stages_in default | grep -vx lint) lint; do run_stage "$stage"; done
+# run_set SET
+run_set() {
+  [ "$1" != extended ] || start_lint
+  for stage in $(stages_in "$1"); do run_stage "$stage"; done
 }
 
 times=()
 case "$selection" in
-  all) run_default_stages ;;
+  all) run_set default ;;
+  extended) run_set extended ;;
   release)
-    run_default_stages
-    for stage in $(stages_in further); do run_stage "$stage"; done
+    run_set default
+    run_set extended
+    run_set further
     ;;
   further)
     planned=$(plan_further "${@:2}")

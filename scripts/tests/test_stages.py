@@ -10,7 +10,7 @@ RUNNER = (ROOT / "scripts/test.sh").read_text()
 JAVA_TESTS = {path.relative_to(ROOT): path.read_text() for path in ROOT.glob("*/src/test/java/**/*.java")}
 FUNCTIONS = dict(re.findall(r"(?ms)^stage_(\w+)\(\) \{( [^\n]*|\n.*?^)\}$", RUNNER))
 
-# What CI has left after the default stages.
+# What CI has left after the default and extended stages.
 MAX_FURTHER_MINUTES = 20
 
 
@@ -57,6 +57,10 @@ def test_stages_that_share_a_journey_run_all_of_its_steps():
         listed = re.search(r"all_steps(?:=\(|\(\) \{\s+printf '%s\\n')([\w\s\\]+)", (ROOT / journey).read_text())[1]
         run = {step for called, arguments in calls if called == journey for step in arguments.split()}
         assert run == set(re.findall(r"\w+", listed)), journey
+
+
+def test_default_stages_leave_time_for_the_set_up_within_40_minutes():
+    assert sum(stage.minutes for stage in TABLE if stage.set is StageSet.DEFAULT) <= 35
 
 
 def test_ci_has_time_for_every_further_stage_but_rented():
