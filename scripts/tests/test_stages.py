@@ -64,7 +64,7 @@ def test_default_stages_leave_time_for_the_set_up_within_40_minutes():
 
 
 def test_ci_has_time_for_every_further_stage_but_rented():
-    assert {stage.name for stage in TABLE if stage.minutes > MAX_FURTHER_MINUTES} == {"rented"}
+    assert {stage.name for stage in TABLE if stage.set is StageSet.FURTHER and stage.minutes > MAX_FURTHER_MINUTES} == {"rented"}
 
 
 @pytest.mark.parametrize("stage", [stage for stage in TABLE if stage.set is StageSet.FURTHER], ids=lambda stage: stage.name)
