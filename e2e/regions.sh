@@ -134,7 +134,10 @@ step_reconnect() {
   expect_within 180 region_is lon healthy
   expect_within 300 placed worker lon
   expect_within 120 all_vote
-  while read -r id pids; do expect_equal "$(pids_of "$id" | xargs)" "$pids" "the processes of $id"; done <"$home/before-partition"
+  while read -r id pids; do
+    [ -n "$pids" ] || fail "$id had no processes before the partition"
+    expect_equal "$(pids_of "$id" | xargs)" "$pids" "the processes of $id"
+  done <"$home/before-partition"
   placed web 'fra iad lon' || fail "web left its regions"
   placed api 'iad lon' || fail "api left its regions"
   expect_equal "$(elections partition)" 0 "elections"

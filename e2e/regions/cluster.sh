@@ -43,7 +43,15 @@ instances() {
 # placed PROCESS REGIONS: whether its instances are all ready, and in exactly these regions, by name.
 placed() { [ "$(instances | jq -sr --arg name "$1" 'map(select(.process == $name) | if .status == "ready" then .region else .status end) | sort | join(" ")')" = "$2" ]; }
 instance_in() { instances | jq -ser --arg name "$1" --arg region "$2" 'map(select(.process == $name and .region == $region and .status == "ready"))[0].id // empty'; }
-pids_of() { cat /sys/fs/cgroup/{,pids/}"vt-vms/$1/cgroup.procs" 2>/dev/null | sort -u || true; }
+
+# pids_of INSTANCE: its init and its workload, which are the two oldest processes. The workload forks one more for each connection.
+pids_of() {
+  local pid
+  { cat /sys/fs/cgroup/{,pids/}"vt-vms/$1/cgroup.procs" 2>/dev/null || true; } | sort -u | while read -r pid; do
+    awk '{ print $22, $1 }' "/proc/$pid/stat" 2>/dev/null || true
+  done | sort -n | awk 'NR <= 2 { print $2 }'
+}
+
 region_is() { operator regions status --json | jq -e --arg name "$1" --arg state "$2" 'any(.items[]; .name == $name and .state == $state)' >/dev/null; }
 
 # mark NAME: remembers the time and the last event, for since(), requests() and events().
