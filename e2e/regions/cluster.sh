@@ -48,6 +48,7 @@ instance_in() { instances | jq -ser --arg name "$1" --arg region "$2" 'map(selec
 pids_of() {
   local pid
   { cat /sys/fs/cgroup/{,pids/}"vt-vms/$1/cgroup.procs" 2>/dev/null || true; } | sort -u | while read -r pid; do
+    # Field 22 is the start time. A connection's process may have exited by now.
     awk '{ print $22, $1 }' "/proc/$pid/stat" 2>/dev/null || true
   done | sort -n | awk 'NR <= 2 { print $2 }'
 }
