@@ -125,9 +125,12 @@ step_exec() {
   fi
   expect_exit 0 vt_dev exec --process web "${target[@]}" --no-tty -- cat /run/secrets/platform.env
   expect_text "$work/out" '^DATABASE_URL=correct horse battery staple$'
-  VT_SERVER=$server_urls XDG_DATA_HOME=$state_dir/client XDG_CONFIG_HOME=$state_dir/client \
-    python3 e2e/lib/terminal_session.py "$id" > "$work/tty" 2>&1 || { cat "$work/tty" >&2; fail "the terminal session failed"; }
-  expect_text "$work/tty" 'resized to 50 132'
+  local type
+  for type in xterm dumb not-in-terminfo; do
+    TERM=$type VT_SERVER=$server_urls XDG_DATA_HOME=$state_dir/client XDG_CONFIG_HOME=$state_dir/client \
+      python3 e2e/lib/terminal_session.py "$id" > "$work/tty" 2>&1 || { cat "$work/tty" >&2; fail "the terminal session failed with TERM=$type"; }
+    expect_text "$work/tty" 'resized to 50 132'
+  done
 }
 
 step_port_forward() {

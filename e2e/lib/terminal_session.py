@@ -44,6 +44,8 @@ os.write(master, b"echo rea''dy\n")
 until(b"ready", 30)
 if b"\r\r\n" in seen:
     sys.exit(f"the local terminal changes what the remote one sends: {seen!r}")
+if b"Exception" in seen:
+    sys.exit(f"vt printed a stack trace: {seen!r}")
 size(50, 132)
 # The remote side has the new size at some moment: ask until it does.
 for _ in range(20):

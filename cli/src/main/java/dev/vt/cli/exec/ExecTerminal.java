@@ -20,6 +20,12 @@ final class ExecTerminal implements AutoCloseable {
     private static final int FALLBACK_COLUMNS = 80;
     private static final int FALLBACK_ROWS = 24;
 
+    /**
+     * Only the modes and the size of the terminal are used, so any type that JLine includes will do. The type in TERM
+     * would not: JLine cannot set modes for "dumb", and prints a stack trace for a type that terminfo does not have.
+     */
+    private static final String TERMINAL_TYPE = "ansi";
+
     private final Session session;
     private final @Nullable Terminal terminal;
     private final @Nullable Attributes saved;
@@ -53,6 +59,7 @@ final class ExecTerminal implements AutoCloseable {
         // reply.
         Terminal terminal = TerminalBuilder.builder()
                 .system(true)
+                .type(TERMINAL_TYPE)
                 .ffm(true)
                 .dumb(true)
                 .graphemeCluster(false)
