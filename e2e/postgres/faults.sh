@@ -32,9 +32,9 @@ probe_members() {
 
 # messages TYPE SINCE: prints after how many seconds each such message about the standby arrived.
 messages() {
-  jq -rs --arg type "alert.$1" --argjson since "${2%.*}" '
+  jq -rs --arg type "alert.$1" --argjson since "$2" '
     map(select(any(.alert.problems[]; .code == "database_standby_unavailable")).alert.id) as $ids
-    | .[] | select(.type == $type and .received >= $since and (.alert.id | IN($ids[]))) | .received - $since' "$home/alerts"
+    | .[] | select(.type == $type and .received >= $since and (.alert.id | IN($ids[]))) | .received - $since | round' "$home/alerts"
 }
 
 # run_fault KIND CHECK_ALERTS: waiting for an alert and its resolution doubles the time.

@@ -14,7 +14,7 @@ class Handler(BaseHTTPRequestHandler):
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         if self.headers["webhook-id"] not in seen:
             seen.add(self.headers["webhook-id"])
-            print(json.dumps(body | {"received": int(time.time())}), flush=True)
+            print(json.dumps(body | {"received": time.time()}), flush=True)
         self.send_response(204)
         self.end_headers()
 
