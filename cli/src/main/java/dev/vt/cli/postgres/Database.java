@@ -6,6 +6,7 @@ import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.resource.DescribeCommand;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,18 @@ record Database(
             String restorableUntil,
             List<Gap> gaps,
             long pendingWalBytes,
-            String error) {}
+            String error) {
+        /** Returns the restore window, or an empty string. It is in whole seconds if any lie within it. */
+        String window() {
+            if (restorableSince == null) {
+                return "";
+            }
+            Instant firstSecond = restorableSince.plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+            return firstSecond.isAfter(Instant.parse(restorableUntil))
+                    ? restorableSince + " to " + restorableUntil
+                    : Text.time(firstSecond.toString()) + " to " + Text.time(restorableUntil);
+        }
+    }
 
     record Gap(String since, String until) {}
 
@@ -69,14 +81,6 @@ record Database(
 
     String free() {
         return freeBytes == null ? "" : Text.roundedSize(freeBytes);
-    }
-
-    /** Returns the restore window in whole seconds that lie within it, or an empty string. */
-    String window() {
-        Instant since = backup.restorableSince();
-        return since == null
-                ? ""
-                : Text.time(since.plusSeconds(1).toString()) + " to " + Text.time(backup.restorableUntil());
     }
 
     Receipt.Next describe() {

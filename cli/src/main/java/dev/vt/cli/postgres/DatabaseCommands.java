@@ -193,7 +193,7 @@ final class DatabaseCommands {
         @Override
         protected int run(Session session) {
             Database database = database(session);
-            boolean restorable = !database.window().isEmpty();
+            boolean restorable = !database.backup().window().isEmpty();
             Confirm.byTyping(
                     session,
                     database.name(),

@@ -45,7 +45,8 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
                 session,
                 "backup store",
                 backup.store().isEmpty() ? "none; the database is not backed up" : backup.store());
-        line(session, "restorable", database.window().isEmpty() ? "no" : database.window());
+        String window = database.backup().window();
+        line(session, "restorable", window.isEmpty() ? "no" : window);
         backup.gaps()
                 .forEach(gap -> line(
                         session,

@@ -21,7 +21,7 @@ public final class PostgresCli implements ResourceProvider {
             Column.size("MEMORY", "memory_bytes"),
             Column.size("DISK", "disk_bytes"),
             new Column("FREE", item -> item.as(Database.class).free()),
-            new Column("RESTORABLE", item -> item.as(Database.class).window()));
+            new Column("RESTORABLE", item -> item.as(Database.class).backup().window()));
 
     @Override
     public List<ResourceType> resourceTypes() {
