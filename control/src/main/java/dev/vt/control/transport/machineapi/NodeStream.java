@@ -19,14 +19,17 @@ import dev.vt.control.fleet.liveness.AgentReport;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.transport.machineapi.Sources.StatusIntake.Taken;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.Problem;
 import io.grpc.Status;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +62,7 @@ final class NodeStream {
      */
     private final Map<String, Long> deferred = new HashMap<>();
 
+    private HelloChanges helloChanges = new HelloChanges(List.of());
     private @Nullable StreamSender<ToNode> sender;
     private @Nullable Supplier<Membership> membership;
     private @Nullable Membership sentMembership;
@@ -89,6 +93,21 @@ final class NodeStream {
     /** Must be called once, before any other method. */
     void use(StreamSender<ToNode> sender) {
         this.sender = sender;
+    }
+
+    /**
+     * Appends the changes now, or else after a later heartbeat. Returns false if they ended the stream. Call it on the
+     * stream's thread.
+     */
+    boolean record(HelloChanges changes) {
+        helloChanges = changes;
+        return appendHelloChanges();
+    }
+
+    private boolean appendHelloChanges() {
+        Optional<Problem> refusal = helloChanges.append();
+        refusal.ifPresent(problem -> end(GrpcProblems.status(problem)));
+        return refusal.isEmpty();
     }
 
     /** Sends the membership now, and after each heartbeat if it has changed. Call it on the stream's thread. */
@@ -192,6 +211,9 @@ final class NodeStream {
             sender().offer(ToNode.newBuilder()
                     .setPing(Ping.getDefaultInstance())
                     .build());
+        }
+        if (!appendHelloChanges()) {
+            return;
         }
         sendMembership();
         recovery.reportedCursor(nodeId, heartbeat.getCursorEventId());

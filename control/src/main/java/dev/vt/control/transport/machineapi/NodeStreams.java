@@ -17,11 +17,9 @@ import dev.vt.control.fleet.node.Inventories;
 import dev.vt.control.fleet.node.NodeEvent;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Json;
-import dev.vt.kernel.Problem;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
@@ -216,7 +214,7 @@ final class NodeStreams implements NodeLinks {
                 return;
             }
             try {
-                if (greet(hello, stream)) {
+                if (greet(hello, link)) {
                     log.info(
                             "node connected node={} version={} cursor={}",
                             nodeId,
@@ -264,7 +262,7 @@ final class NodeStreams implements NodeLinks {
     /**
      * Confirms the enrollment and records the node's inventory and version. Returns false if the stream was refused.
      */
-    private boolean greet(NodeHello hello, DuplexStream<FromNode, ToNode> stream) {
+    private boolean greet(NodeHello hello, NodeStream link) {
         String nodeId = hello.getNodeId();
         heartbeats.heartbeat(nodeId, clock.instant(), hello.getCursorEventId(), Json.object());
         if (!hello.getReportsHoldings()) {
@@ -280,21 +278,11 @@ final class NodeStreams implements NodeLinks {
         try {
             inventory = Inventories.parse(hello.getInventoryJson().toByteArray());
         } catch (IllegalArgumentException e) {
-            stream.fail(
-                    Status.INVALID_ARGUMENT.withDescription("invalid_argument: inventory_json is not an inventory"));
+            link.end(Status.INVALID_ARGUMENT.withDescription("invalid_argument: inventory_json is not an inventory"));
             return false;
         }
-        SystemMutations.Outcome confirmed = nodes.confirm(nodeId);
-        SystemMutations.Outcome described = nodes.describe(nodeId, inventory, hello.getAgentVersion());
-        for (SystemMutations.Outcome outcome : List.of(confirmed, described)) {
-            // A follower cannot append; the leader receives the same hello.
-            if (outcome instanceof SystemMutations.Outcome.Refused(Problem problem)
-                    && !problem.code().retryable()) {
-                stream.fail(GrpcProblems.status(problem));
-                return false;
-            }
-        }
-        return true;
+        return link.record(new HelloChanges(List.of(
+                () -> nodes.confirm(nodeId), () -> nodes.describe(nodeId, inventory, hello.getAgentVersion()))));
     }
 
     /** Closes all streams at shutdown. Agents then reconnect. */

@@ -12,16 +12,22 @@ import dev.vt.api.proto.FromNode;
 import dev.vt.api.proto.Ping;
 import dev.vt.api.proto.RegistryCredentialsRequest;
 import dev.vt.api.proto.ToNode;
+import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.testing.TestMember;
 import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestStream;
 import dev.vt.kernel.Json;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -69,6 +75,46 @@ class NodeStreamsTest {
             assertThat(shown.path("health").asText()).isEqualTo("online");
             assertThat(shown.path("connected").asBoolean()).isTrue();
         }
+    }
+
+    @Test
+    void aNodeThatConnectsWhileThereIsNoLeaderIsActivatedLater() throws SQLException {
+        try (TestMember node = node()) {
+            TestStream<FromNode, ToNode> link = withoutLeader(() -> {
+                TestStream<FromNode, ToNode> opened = node.hello();
+                plan(opened);
+                return opened;
+            });
+            assertThat(shown(node).path("state").asText()).isEqualTo("enrolled");
+
+            link.send(TestMember.heartbeat());
+            await("the activation", () -> shown(node).path("state").asText().equals("active"));
+        }
+    }
+
+    /** Takes the advisory lock that makes the server the leader, and returns when the server leads again. */
+    private static <T> T withoutLeader(Supplier<T> action) throws SQLException {
+        T result;
+        CompletableFuture<?> write;
+        try (Connection connection = server.database().address().dataSource().getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("""
+                    SELECT pg_terminate_backend(pid), pg_advisory_lock(objid::bigint) FROM pg_locks
+                    WHERE locktype = 'advisory' AND granted
+                      AND database = (SELECT oid FROM pg_database WHERE datname = current_database())""");
+            // The server notices that its connection has ended when it next appends.
+            write = CompletableFuture.runAsync(
+                    () -> server.operator().post("/v1/orgs", Json.object().put("name", "any")));
+            await("the loss of leadership", () -> !leads());
+            result = action.get();
+        }
+        write.join();
+        await("the next term", NodeStreamsTest::leads);
+        return result;
+    }
+
+    private static boolean leads() {
+        return server.control().system().asSystem("test", _ -> {}) instanceof SystemMutations.Outcome.Unchanged;
     }
 
     @Test
