@@ -111,9 +111,11 @@ step_routes() {
   show 0 vms routes web
 }
 
+# The host measures a new VM until the guest's first report, and the CPU use is then unknown until its second. Three steps in a row are past that gap.
 has_usage() {
   on_routes
-  operator top --vms --json | jq -e '.items[0].points | any(.cpu_millis != null) and any(.memory_bytes > 0) and any(.requests_per_second > 0)' >/dev/null
+  operator top --vms --json |
+    jq -e '.items[0].points | (.[-3:] | all(.cpu_millis != null)) and any(.memory_bytes > 0) and any(.requests_per_second > 0)' >/dev/null
 }
 step_usage() {
   expect_within 120 slowly has_usage
