@@ -111,7 +111,8 @@ step_routes() {
   show 0 vms routes web
 }
 
-# The host measures a new VM until the guest's first report, and the CPU use is then unknown until its second. Three steps in a row are past that gap.
+# The host measures a new VM until the guest's first report, and the CPU use is then unknown until its second.
+# Three consecutive points with a CPU value show that this gap has passed.
 has_usage() {
   on_routes
   operator top --vms --json |
