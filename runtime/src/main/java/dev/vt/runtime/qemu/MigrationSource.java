@@ -60,10 +60,11 @@ final class MigrationSource {
                 "vm was migrating when its driver exited vm={} migration={}",
                 vm.spec().id(),
                 status);
-        if (!status.equals("completed")) {
-            cancelAndResume();
+        if (status.equals("completed")) {
+            prepare(false);
+        } else {
+            Uninterruptible.run(this::undo);
         }
-        prepare(false);
     }
 
     /** Migrates the VM. It is left paused on success and running on failure. */
@@ -86,13 +87,14 @@ final class MigrationSource {
             MigrationTarget.require(tunnel.await(CONFIRMATION), "taken");
             long end = System.nanoTime();
             Duration pause = Duration.ofMillis(done.path("downtime").asLong()).plusNanos(end - sent);
+            prepare(false);
             log.info("vm sent vm={} bytes={} pause_ms={}", vm.spec().id(), tunnel.sent(), pause.toMillis());
             return new Migration(tunnel.sent(), Duration.ofNanos(end - begin), pause);
         } catch (IOException | InterruptedException e) {
-            cancelAndResume();
+            // While its mirrors are connected, QEMU waits for a target that may no longer answer.
+            tunnel.close();
+            Uninterruptible.run(this::undo);
             throw e;
-        } finally {
-            prepare(false);
         }
     }
 
@@ -207,12 +209,11 @@ final class MigrationSource {
         }
     }
 
-    /** Cancels the migration at any stage and resumes the guest on this host. */
-    private void cancelAndResume() throws IOException {
+    /** Cancels the migration at any stage, resumes the guest on this host and restores the default settings. */
+    private void undo() throws IOException, InterruptedException {
         if (vm.phase() == Phase.STOPPED) {
             return;
         }
-        boolean interrupted = Thread.interrupted();
         try {
             vm.execute("migrate_cancel", Json.object());
             long deadline = System.nanoTime() + Timeouts.VMM.toNanos();
@@ -220,13 +221,9 @@ final class MigrationSource {
                 Thread.sleep(POLL_MS);
             }
             endMirrors(true);
-        } catch (InterruptedException e) {
-            interrupted = true;
         } finally {
             vm.run("cont", Phase.RUNNING);
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+            prepare(false);
         }
     }
 

@@ -109,9 +109,12 @@ final class QmpClient implements Closeable {
 
     private synchronized void send(JsonNode request) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap((request + "\n").getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            socket.write(bytes);
-        }
+        // An interrupted write would close the socket, and a VM that has lost its monitor is ended.
+        Uninterruptible.run(() -> {
+            while (bytes.hasRemaining()) {
+                socket.write(bytes);
+            }
+        });
     }
 
     private void read() {

@@ -11,11 +11,14 @@ import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmSnapshot;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,56 @@ class QemuMigrationTest {
                 here.destroy(id);
             }
         }
+    }
+
+    /** An agent cancels a migration by interrupting its thread, for example when the target has reported a failure. */
+    @Test
+    void aGuestSurvivesMigrationsThatAreInterruptedAtAnyTime() throws Exception {
+        String id = QemuHost.PREFIX + "interrupted";
+        VmSpec arriving = withDisk(id, "there.img");
+        try (VmDriver here = HOST.newDriver();
+                VmDriver there = ELSEWHERE.newDriver()) {
+            try {
+                here.create(withDisk(id, "here.img"));
+                here.start(id);
+                // Each attempt is interrupted later than the last, until one completes.
+                for (long ms = 0; !moveUntilInterrupted(here, there, arriving, ms); ms += 5 + ms / 10) {
+                    assertThat(ms).as("a migration completes in time").isLessThan(60_000);
+                    assertThat(here.awaitExit(id, Duration.ofMillis(50))).isFalse();
+                    assertThat(here.state(id).phase())
+                            .as("after an interrupt at %d ms", ms)
+                            .isEqualTo(VmState.Phase.RUNNING);
+                    there.destroy(id);
+                }
+                here.resume(id);
+                assertThat(here.state(id).phase()).isEqualTo(VmState.Phase.RUNNING);
+            } finally {
+                here.destroy(id);
+                there.destroy(id);
+            }
+        }
+    }
+
+    private static VmSpec withDisk(String id, String name) throws IOException {
+        Path disk = Files.write(directory.resolve(name), new byte[1 << 20]);
+        return QemuHost.spec(id).withDisks(List.of(new VmSpec.Disk(disk, false, "data", true)));
+    }
+
+    /** Returns whether the source completed the migration. The target has finished with it in either case. */
+    private static boolean moveUntilInterrupted(VmDriver from, VmDriver to, VmSpec spec, long delayMs)
+            throws Exception {
+        Thread receiver;
+        FutureTask<Migration> sending;
+        try (Connections connection = Connections.open()) {
+            receiver = Thread.ofVirtual().start(new FutureTask<>(() -> to.migrateFrom(spec, connection.far()), null));
+            sending = new FutureTask<>(() -> from.migrateTo(spec.id(), connection.near()));
+            Thread sender = Thread.ofPlatform().start(sending);
+            sender.join(Duration.ofMillis(delayMs));
+            sender.interrupt();
+            assertThat(sender.join(Duration.ofMinutes(1))).isTrue();
+        }
+        assertThat(receiver.join(Duration.ofMinutes(1))).isTrue();
+        return sending.state() == Future.State.SUCCESS;
     }
 
     private static void move(VmDriver from, VmDriver to, VmSpec spec) throws Exception {
