@@ -17,9 +17,11 @@ import dev.vt.api.proto.JobStatus;
 import dev.vt.api.proto.OpenExec;
 import dev.vt.api.proto.OpenTransfer;
 import dev.vt.api.proto.ToNode;
+import dev.vt.runtime.sim.GuestScript;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
@@ -79,9 +81,9 @@ class LiveMoveTest {
             sendPlans();
             long asked = 0;
             long deadline = System.nanoTime() + PATIENCE.toNanos();
-            while (!isSettled()) {
+            for (List<String> pending = pending(); !pending.isEmpty(); pending = pending()) {
                 assertThat(System.nanoTime())
-                        .as("settled in time, moved: %s", moved)
+                        .as("moved: %s, still waiting for %s", moved, pending)
                         .isLessThan(deadline);
                 boolean followed = from.follow();
                 followed |= to.follow();
@@ -105,6 +107,16 @@ class LiveMoveTest {
             assertThat(twins).isEmpty();
         }
 
+        /** Runs the migration up to its first result, and tells neither node about it. */
+        void runUntilDecided() {
+            sendPlans();
+            Await.until("the migration has a result", () -> {
+                ask(from);
+                ask(to);
+                return decide();
+            });
+        }
+
         private boolean decide() {
             if (to.server.jobs.stream().anyMatch(Move::succeeded)) {
                 moved = true;
@@ -119,17 +131,23 @@ class LiveMoveTest {
             return job.getStatus().equals("succeeded");
         }
 
-        private boolean isSettled() throws IOException {
+        /** Returns what has yet to happen before both nodes have converged. */
+        private List<String> pending() throws IOException {
             if (moved == null) {
-                return false;
+                return List.of("a result");
             }
             MortalNode home = moved ? to : from;
             MortalNode other = moved ? from : to;
-            return home.isRunning(VM)
-                    && home.server.vmHistory(VM).stream()
-                            .reduce("", (a, b) -> b)
-                            .equals("running@1")
-                    && other.leftovers().isEmpty();
+            List<String> pending = new ArrayList<>();
+            if (!home.isRunning(VM)) {
+                pending.add("the VM to run");
+            }
+            String report = home.server.vmHistory(VM).stream().reduce("", (a, b) -> b);
+            if (!report.equals("running@1")) {
+                pending.add("a report after " + report);
+            }
+            other.leftovers().forEach(leftover -> pending.add("the removal of " + leftover));
+            return pending;
         }
 
         private static void ask(MortalNode node) {
@@ -188,12 +206,7 @@ class LiveMoveTest {
     void aCommandWaitsUntilTheArrivedVmResumes() throws IOException {
         try (Move move = new Move(directory, false)) {
             move.begin();
-            move.sendPlans();
-            Await.until("the VM has arrived", () -> {
-                Move.ask(move.from);
-                Move.ask(move.to);
-                return move.decide();
-            });
+            move.runUntilDecided();
             OpenExec.Builder echo =
                     OpenExec.newBuilder().setExecId("exec_1").setInstanceId(VM).addAllArgv(List.of("echo", "hello"));
             move.to.server.send(ToNode.newBuilder().setOpenExec(echo).build());
@@ -205,6 +218,44 @@ class LiveMoveTest {
             FakeServer.ExecCall call = move.to.server.execs.get("exec_1");
             Await.until("the command has ended", () -> call.ended);
             assertThat(call.text(0x02)).isEqualTo("hello\n");
+        }
+    }
+
+    @Test
+    void aVmThatIsBootingAgainIsNotSentAndKeepsRunning() throws IOException {
+        try (Move move = new Move(directory, true)) {
+            move.begin();
+            move.from.node.script.guests(id -> GuestScript.healthy().startingAfter(Duration.ofDays(1)));
+            move.from.disk.kill();
+            move.from.follow();
+            Await.until("the VM boots again", () -> move.from.isRunning(VM));
+
+            move.runUntilDecided();
+
+            assertThat(move.moved).isFalse();
+            assertThat(move.from.isRunning(VM)).isTrue();
+            assertThat(move.from.server.jobs)
+                    .extracting(JobStatus::getDetail)
+                    .contains("on the source node: the VM is starting or stopping; migrate it when it is running");
+        }
+    }
+
+    @Test
+    void aVmResumesIfItsMigrationIsCancelledRightAfterTheSwitchover() throws IOException {
+        try (Move move = new Move(directory, false)) {
+            move.begin();
+            move.from.afterCall = call -> {
+                if (call.equals("migrateTo")) {
+                    Thread.currentThread().interrupt();
+                }
+            };
+
+            move.run();
+
+            assertThat(move.from.node.script.count("migrateTo", VM)).isEqualTo(1);
+            assertThat(move.from.node.script.count("create", VM))
+                    .as("the guest was not booted again")
+                    .isEqualTo(1);
         }
     }
 

@@ -135,8 +135,8 @@ final class InstanceActor {
      * Persists that the VM stays paused until {@link #stay} or {@link #leave}, even across an agent restart. Returns
      * false if that is not certain.
      */
-    boolean holdForMigration() throws InterruptedException {
-        return ask(InstanceMessage.HoldForMigration::new, false);
+    boolean holdForMigration() {
+        return askUninterruptibly(InstanceMessage.HoldForMigration::new, false);
     }
 
     void stay() throws InterruptedException {
@@ -148,7 +148,7 @@ final class InstanceActor {
         return ask(InstanceMessage.Leave::new, false);
     }
 
-    /** Cancelling a disk job interrupts its thread, which must still get the handle of its pause and resume the VM. */
+    /** Cancelling a job interrupts its thread, which must not leave a VM paused with nobody to resume it. */
     private <T> T askUninterruptibly(Function<CompletableFuture<T>, InstanceMessage> question, T otherwise) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         if (!mailbox.putUninterruptibly(question.apply(answer))) {

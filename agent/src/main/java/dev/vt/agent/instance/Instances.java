@@ -319,12 +319,29 @@ public final class Instances {
     }
 
     /**
+     * Returns the boot id of a VM that is about to be sent. Call it before {@link #send}: a VM that is starting or
+     * stopping cannot be held for a migration, so nothing would resume it after the driver has paused it.
+     *
+     * @throws VmDriverException if the guest is not running
+     */
+    public String bootToSend(String instanceId) {
+        return record(instanceId)
+                .filter(known -> known.phase().isRunning())
+                .map(known -> known.requireBoot().bootId())
+                .orElseThrow(() -> new VmDriverException(
+                        VmDriverException.Kind.TRANSIENT,
+                        "migration",
+                        "the VM is starting or stopping; migrate it when it is running",
+                        null));
+    }
+
+    /**
      * Live-migrates a VM to another node. On return it is paused on both nodes until {@link #stay} or {@link #leave}.
      *
      * @throws VmDriverException if the migration failed; the VM keeps running here
      * @throws IllegalStateException if the VM is not certain to stay paused here; it must not resume on the other node
      */
-    public Migration send(String instanceId, ByteChannelPair peer) throws InterruptedException {
+    public Migration send(String instanceId, ByteChannelPair peer) {
         Running running = actors.get(instanceId);
         if (running == null) {
             throw new VmDriverException(VmDriverException.Kind.TRANSIENT, "migration", "no such VM", null);

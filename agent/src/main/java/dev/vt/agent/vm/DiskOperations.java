@@ -7,7 +7,6 @@ import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.diskjob.JobResult;
 import dev.vt.agent.diskjob.JobThread;
 import dev.vt.agent.instance.Instances;
-import dev.vt.agent.instance.ReportedStatus;
 import dev.vt.agent.pool.DeviceCopy;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;
@@ -227,7 +226,7 @@ final class DiskOperations {
      * arrives, the source reports a failure to force one.
      */
     private JobResult sendRunning(String vmId, Transfers.Connection peer) throws IOException, InterruptedException {
-        sendBootId(peer, runs.status(vmId).map(ReportedStatus::bootId).orElse(""));
+        sendBootId(peer, runs.bootToSend(vmId));
         Migration sent = runs.send(vmId, peer);
         try {
             peer.sendControl(ByteBuffer.allocate(Long.BYTES)

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +37,9 @@ public final class MortalNode implements AutoCloseable {
     public final FaultyDisk disk;
     /** Called before each call of the driver. */
     public volatile BiConsumer<String, Object[]> watcher = (call, arguments) -> {};
+
+    /** Called after each call of the driver that succeeded, on the caller's thread. */
+    public volatile Consumer<String> afterCall = call -> {};
 
     private final boolean reboots;
     /** The number of agents started. */
@@ -106,7 +110,9 @@ public final class MortalNode implements AutoCloseable {
                     }
                     watcher.accept(call, arguments);
                     try {
-                        return method.invoke(real, arguments);
+                        Object result = method.invoke(real, arguments);
+                        afterCall.accept(call);
+                        return result;
                     } catch (InvocationTargetException e) {
                         throw e.getCause();
                     }
