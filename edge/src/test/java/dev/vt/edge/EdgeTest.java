@@ -40,6 +40,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -395,6 +396,23 @@ class EdgeTest {
                 await(() -> edge.status().server().equals(address));
             }
         }
+    }
+
+    /** The thread that follows the server writes to the data directory. */
+    @Test
+    void closeWaitsForTheTableThatIsBeingApplied() throws Exception {
+        // Reading this much white space keeps the thread busy.
+        control.send(ByteString.copyFromUtf8(" ".repeat(3 << 20) + new String(Json.bytes(table(5)), UTF_8)));
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        Thread follower;
+        try (Edge edge = start()) {
+            follower = Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread -> thread.getName().equals("edge-follow") && !before.contains(thread))
+                    .findFirst()
+                    .orElseThrow();
+            await(() -> !edge.status().server().isEmpty());
+        }
+        assertThat(follower.isAlive()).isFalse();
     }
 
     @Test

@@ -41,6 +41,7 @@ public final class TableFollower implements AutoCloseable {
     /** A stream that lasted this long starts a new round of attempts. */
     private static final Duration STABLE = Duration.ofSeconds(2);
 
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
     private static final int NICE = 10;
 
     private final EdgeIdentity identity;
@@ -285,9 +286,17 @@ public final class TableFollower implements AutoCloseable {
         }
     }
 
+    /** Waits for a table that is being applied, so that nothing is written to the data directory afterwards. */
     @Override
     public void close() {
         closed = true;
         thread.interrupt();
+        try {
+            if (thread.isAlive() && !thread.join(CLOSE_TIMEOUT)) {
+                log.warn("still applying a table {} s after the stream was closed", CLOSE_TIMEOUT.toSeconds());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
