@@ -25,7 +25,7 @@ need_packages() {
       console) wanted+=(nodejs npm) ;;
       browser) wanted+=(chromium libnss3-tools) ;;
       grpc) wanted+=(python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev) ;;
-      images) wanted+=(mmdebstrap umoci skopeo postgresql fdisk) ;;
+      images) wanted+=(mmdebstrap umoci skopeo postgresql fdisk openssh-client) ;;
       iso) wanted+=(mtools binutils isolinux syslinux-common xorriso openssh-client) ;;
       lan) wanted+=(dnsmasq-base openssh-client genisoimage mtools) ;;
       lint) wanted+=(shellcheck mypy pyflakes3 python3-typeshed python3-jinja2 python3-dnspython ansible-lint php-cli php-xml debian-archive-keyring) ;;
