@@ -148,7 +148,7 @@ final class InstanceActor {
         return ask(InstanceMessage.Leave::new, false);
     }
 
-    /** Cancelling a job interrupts its thread, which must not leave a VM paused with nobody to resume it. */
+    /** Ignores interrupts, so that a cancelled job still gets its reply and the paused VM is resumed. */
     private <T> T askUninterruptibly(Function<CompletableFuture<T>, InstanceMessage> question, T otherwise) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         if (!mailbox.putUninterruptibly(question.apply(answer))) {
