@@ -61,6 +61,7 @@ expect_no_failover() {
     { print_timeline; fail "$1 caused a failover"; }
   expect_no_violation
   say "   no failover after $1"
+  print_failed_requests
 }
 settled() { [ "$(since_mark 'map(select(.kind != "request")) | last.time // 0 | floor')" -lt $(($(date +%s) - $(cut -d. -f1 "$home/mark") - 10)) ]; }
 

@@ -37,9 +37,14 @@ expect_event() {
   jq -ne "$seconds <= $2 * $slack" >/dev/null || fail "the target is $2 s"
 }
 
+print_failed_requests() {
+  say "   $(since_mark 'map(select(.kind == "request")) |
+    "\(length) requests failed" + if any then ", the last after \(last.time | round) s: \(last.name) \(last.state)" else "" end')"
+}
+
 # expect_failed_requests_within SECONDS: no request failed later than this after the mark.
 expect_failed_requests_within() {
-  say "   $(since_mark 'map(select(.kind == "request")) | "\(length) requests failed" + if any then ", the last after \(last.time | round) s" else "" end')"
+  print_failed_requests
   ! happened ".kind == \"request\" and .time > $1 * $slack" || fail "requests failed later than $1 s"
 }
 
