@@ -71,8 +71,8 @@ class FastStartsTest extends SimulatedInstances {
     void standbyVmsEndWhenTheHostIsShortOfMemory() throws Exception {
         beginWithStandbys(2);
         freeMemory.set(100L << 20);
-        timeline.advance(Duration.ofMinutes(1));
-        Await.until("given back", () -> standbys.counts().waiting() == 0 && host.vmCount() == 0);
+        awaitStandbys(0);
+        Await.until("given back", () -> host.vmCount() == 0);
         freeMemory.set(1L << 40);
         awaitStandbys(2);
     }
@@ -159,7 +159,8 @@ class FastStartsTest extends SimulatedInstances {
 
     private void startFromSnapshot(String id) {
         instances.desire(Workloads.of(id).start("snapshot").running(1));
-        Await.until(id + " started", () -> marks(id).containsKey("started"));
+        // The guest can report its start before the boot job has sent its last marks. The channel follows both.
+        Await.until(id + " started", () -> instances.execChannel(id).isPresent());
     }
 
     private void awaitSnapshot() {

@@ -227,6 +227,10 @@ abstract class SimulatedInstances {
         Await.until(
                 phase + ", reports " + statuses(),
                 () -> instances.views().stream().anyMatch(view -> view.phase() == phase));
+        if (phase == Phase.STARTING) {
+            // The guest can report its start before the boot job has ended. Until then, the VM cannot be paused.
+            Await.until("the boot job has ended", this::channelOpen);
+        }
     }
 
     /** Advances the clock only when no probe is pending, so that no phase is skipped. */

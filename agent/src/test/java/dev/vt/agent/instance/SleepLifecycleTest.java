@@ -22,6 +22,9 @@ class SleepLifecycleTest extends SimulatedInstances {
     /** Fits one instance. */
     private static final long POOL_BYTES = 100L << 20;
 
+    /** For waits that must end within the wake timeout: the clock must not outrun an actor that is writing to disk. */
+    private static final Duration SMALL_STEP = Duration.ofMillis(10);
+
     private static Workloads app(String id) {
         return Workloads.of(id).tcpHealth(8080).sleepAfter(20);
     }
@@ -160,12 +163,12 @@ class SleepLifecycleTest extends SimulatedInstances {
         run(app(OTHER_ID).sleepAfter(600_000));
 
         connections.connect(ID);
-        passTimeUntil(() -> sleep(ID).reason() == Reason.SLEEP_POOL_FULL);
+        passTimeUntil(SMALL_STEP, () -> sleep(ID).reason() == Reason.SLEEP_POOL_FULL);
         assertThat(sleep(OTHER_ID).state()).isEqualTo(State.AWAKE);
 
         connections.busy.add(ID);
         connections.busy.remove(OTHER_ID);
-        passTimeUntil(() -> sleep(ID).wakes() == 1);
+        passTimeUntil(SMALL_STEP, () -> sleep(ID).wakes() == 1);
         assertThat(sleep(OTHER_ID).state()).isEqualTo(State.SLEEPING);
         assertThat(host.vmCount()).isEqualTo(1);
     }
@@ -173,9 +176,14 @@ class SleepLifecycleTest extends SimulatedInstances {
     private void run(Workloads workload) {
         instances.resizeSleepPool(POOL_BYTES);
         instances.desire(workload.running(1));
-        Await.until(
-                "it is ready",
-                () -> instances.record(workload.id()).orElseThrow().phase() == Phase.READY);
+        Await.until("it is ready", () -> {
+            Phase phase = instances.record(workload.id()).orElseThrow().phase();
+            if (phase == Phase.ALLOCATED) {
+                // It polls the pool, which an instance leaves only after its VM is gone.
+                timeline.advance(SMALL_STEP);
+            }
+            return phase == Phase.READY;
+        });
     }
 
     private void asleep(Workloads workload) {
@@ -198,11 +206,15 @@ class SleepLifecycleTest extends SimulatedInstances {
     }
 
     private void passTimeUntil(BooleanSupplier condition) {
+        passTimeUntil(Duration.ofMillis(500), condition);
+    }
+
+    private void passTimeUntil(Duration step, BooleanSupplier condition) {
         Await.until("the condition holds", () -> {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            timeline.advance(Duration.ofMillis(500));
+            timeline.advance(step);
             return false;
         });
     }
