@@ -64,7 +64,7 @@ postgres() {
   mkdir -p "$1/etc/postgresql-common"
   echo 'create_main_cluster = false' > "$1/etc/postgresql-common/createcluster.conf"
   packages postgresql "$1"
-  ln -s /usr/lib/postgresql/*/bin "$1/usr/lib/postgresql/bin"
+  ln -sr "$1"/usr/lib/postgresql/*/bin "$1/usr/lib/postgresql/bin"
   install -m 755 "$here/postgres-start" "$1/usr/local/bin/postgres-start"
 }
 
