@@ -115,7 +115,7 @@ step_killed() {
   done
 }
 killed() { # VICTIM MOMENT
-  local id boot from=2 to moving victim writer at last
+  local id boot from=2 to moving victim writer at last writes=/srv/writes-$1-$2
   [ "$(vm node_id)" = "$(node_id 2)" ] || from=3
   to=$((5 - from))
   victim=$from
@@ -125,7 +125,7 @@ killed() { # VICTIM MOMENT
   boot=$(cat "$work/out")
   # It ends by itself, should nobody be there to end it.
   operator vms console machine --no-tty -- busybox timeout 60 sh -c \
-    'n=0; while n=$((n + 1)); echo $n > /srv/count && busybox sync && echo $n; do busybox usleep 20000; done' \
+    'n=0; while n=$((n + 1)); echo $n >> "$0" && busybox sync && echo $n; do busybox usleep 20000; done' "$writes" \
     >"$home/written" 2>/dev/null </dev/null &
   writer=$!
   expect_within 30 grep -q '^5$' "$home/written"
@@ -144,8 +144,8 @@ killed() { # VICTIM MOMENT
   expect_within 60 goes_on "$boot"
   [ "$(vm status)" = running ] || fail "the VM does not run"
   last=$(grep -E '^[0-9]+$' "$home/written" | tail -n 1)
-  expect_exit 0 operator vms console machine --no-tty -- cat /srv/count
-  [ "$(cat "$work/out")" -ge "$last" ] || fail "write $last was acknowledged, the disk has $(cat "$work/out")"
+  expect_exit 0 operator vms console machine --no-tty -- cat "$writes"
+  [ "$(head -n "$last" "$work/out")" = "$(seq "$last")" ] || fail "$last writes were acknowledged, the disk has $(xargs <"$work/out")"
   say "   $1 killed, $2: goes on $([ "$at" = "$to" ] && echo there || echo 'where it was'), with all of $last writes"
 }
 # Its driver listens for what its VMM sends.
