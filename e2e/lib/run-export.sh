@@ -24,7 +24,14 @@ podman pull --quiet --cert-dir "$home/certs" "$(grep -o "$2[^\"]*" compose.yaml)
 sed -n 's/^#   //p' compose.yaml | sed -e 's/sudo //' -e 's/docker load/podman load --quiet/' -e '/docker compose/d' | bash -e >&2
 # It prints its commands, which contain the secrets.
 trap 'podman-compose down --timeout 2 >/dev/null 2>&1; podman network prune --force >/dev/null' EXIT
-podman-compose up -d >"$home/podman.log" 2>&1
+timeout 300 podman-compose up -d >"$home/podman.log" 2>&1 &
+compose=$!
+# Newer versions wait for healthy dependencies. Podman schedules health checks with systemd, which it cannot reach from here.
+while kill -0 "$compose" 2>/dev/null; do
+  for container in $(podman ps --quiet 2>/dev/null); do podman healthcheck run "$container" >/dev/null 2>&1 || true; done
+  sleep 2
+done
+wait "$compose"
 for _ in $(seq 60); do
   ! curl -sf --max-time 5 http://127.0.0.1/ || exit 0
   sleep 1
