@@ -91,7 +91,9 @@ step_without_proc() {
 
 step_arm64_java() {
   local root=$home/arm64-root java=$home/arm64-java link
-  mmdebstrap --quiet --variant=extract --architectures=arm64 --include=openjdk-25-jre-headless trixie "$root" "$(debian_source trixie)"
+  # Newer versions make all mounts of their namespace private, after which network namespaces cannot be deleted.
+  unshare --mount --propagation private mmdebstrap --quiet --variant=extract --architectures=arm64 --include=openjdk-25-jre-headless \
+    trixie "$root" "$(debian_source trixie)"
   ln -sfT usr/lib "$root/lib"
   # Debian links the configuration of Java to /etc.
   while read -r link; do ln -sfT "$root$(readlink "$link")" "$link"; done < <(find "$root/usr/lib/jvm" -lname '/*')

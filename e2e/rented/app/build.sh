@@ -14,7 +14,7 @@ build() {
   trap 'rm -rf "$work"' EXIT
   if [ ! -d $debian ]; then
     mkdir -p "$(dirname $debian)"
-    mmdebstrap --quiet --variant=extract --include=nodejs,redis-server bookworm "$debian.$$" "$(debian_source bookworm)"
+    unshare --mount --propagation private mmdebstrap --quiet --variant=extract --include=nodejs,redis-server bookworm "$debian.$$" "$(debian_source bookworm)"
     cp /bin/busybox "$debian.$$/"
     mv "$debian.$$" $debian
   fi
