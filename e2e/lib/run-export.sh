@@ -18,13 +18,23 @@ events_logger = "file"
 network_backend = "netavark"
 network_config_dir = "$home/elsewhere/networks"
 CONF
+# With --requires, Podman cannot start a service that depends on a finished one (containers/podman-compose#683). Compose keeps the order itself.
+cat >"$home/elsewhere/podman" <<'SCRIPT'
+#!/bin/bash
+for argument; do
+  shift
+  [[ $argument == --requires=* ]] || set -- "$@" "$argument"
+done
+exec podman "$@"
+SCRIPT
+chmod +x "$home/elsewhere/podman"
 cd "$home/elsewhere/apps/shop/prod"
 podman login --cert-dir "$home/certs" --username ci --password-stdin "$2" >&2
 podman pull --quiet --cert-dir "$home/certs" "$(grep -o "$2[^\"]*" compose.yaml)" >&2
 sed -n 's/^#   //p' compose.yaml | sed -e 's/sudo //' -e 's/docker load/podman load --quiet/' -e '/docker compose/d' | bash -e >&2
 # It prints its commands, which contain the secrets.
 trap 'podman-compose down --timeout 2 >/dev/null 2>&1; podman network prune --force >/dev/null' EXIT
-timeout 300 podman-compose up -d >"$home/podman.log" 2>&1 &
+timeout 300 podman-compose --podman-path "$home/elsewhere/podman" up -d >"$home/podman.log" 2>&1 &
 compose=$!
 # Newer versions wait for healthy dependencies. Podman schedules health checks with systemd, which it cannot reach from here.
 while kill -0 "$compose" 2>/dev/null; do
