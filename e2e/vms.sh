@@ -142,7 +142,8 @@ killed() { # VICTIM MOMENT
   kill "$writer" 2>/dev/null || true
   wait "$writer" || true
   expect_within 60 goes_on "$boot"
-  [ "$(vm status)" = running ] || fail "the VM does not run"
+  # If the agent took long to restart, its node is suspect until the next heartbeat, and the VM's status is unknown.
+  expect_within 30 prints running vm status
   last=$(grep -E '^[0-9]+$' "$home/written" | tail -n 1)
   expect_exit 0 operator vms console machine --no-tty -- cat "$writes"
   [ "$(head -n "$last" "$work/out")" = "$(seq "$last")" ] || fail "$last writes were acknowledged, the disk has $(xargs <"$work/out")"
