@@ -27,7 +27,7 @@ nodes_end() {
   if [ "${VT_E2E_KEEP:-no}" = no ]; then
     for role in "$home"/*.pid; do stop_role TERM "$(basename "$role" .pid)"; done
     for n in "${nodes[@]}"; do
-      [ ! -d "$home/agent-$n" ] || stop_vms "$n" || status=1
+      [ ! -d "$home/agent-$n" ] || stop_vms "$n" || { cat "$home/stop.log" >&2; say "FAILED: the VMs of node $n were not stopped"; status=1; }
     done
     hosts_down
     find /sys/fs/cgroup -depth -type d -path "*/vt-vms-vtw$tag*" -exec rmdir {} + || status=1
