@@ -173,20 +173,38 @@ final class Cluster implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Waits until every server gives linearizable reads, so that all follow one leader. */
+    /**
+     * Waits until every server gives linearizable reads, so that all follow one leader.
+     *
+     * @throws HostException if a server has exited
+     */
     void agree() throws InterruptedException {
-        Await.until("all servers follow one leader", AGREE_TIMEOUT, () -> {
-            Set<String> leaders = new HashSet<>();
-            for (ServerProcess server : servers) {
-                Api.Answer answer =
-                        operator.send(server.number(), "GET", "/v1/cluster", null, "Vt-Consistency", "linearizable");
-                if (!(answer instanceof Api.Answer.Response response && response.ok())) {
-                    return false;
-                }
-                leaders.add(response.body().required("leader_id").textValue());
+        awaitAgreementOrExit();
+        for (ServerProcess server : servers) {
+            if (!server.alive()) {
+                throw new HostException("server " + server.number() + " has exited; see " + server.log());
             }
-            return leaders.size() == 1;
-        });
+        }
+    }
+
+    void awaitAgreementOrExit() throws InterruptedException {
+        Await.until(
+                "all servers follow one leader",
+                AGREE_TIMEOUT,
+                () -> !servers.stream().allMatch(ServerProcess::alive) || allFollowOneLeader());
+    }
+
+    private boolean allFollowOneLeader() throws InterruptedException {
+        Set<String> leaders = new HashSet<>();
+        for (ServerProcess server : servers) {
+            Api.Answer answer =
+                    operator.send(server.number(), "GET", "/v1/cluster", null, "Vt-Consistency", "linearizable");
+            if (!(answer instanceof Api.Answer.Response response && response.ok())) {
+                return false;
+            }
+            leaders.add(response.body().required("leader_id").textValue());
+        }
+        return leaders.size() == 1;
     }
 
     /** Returns the server that reports itself as the leader. */

@@ -36,7 +36,18 @@ final class Injector {
         listener.began(step, victim, victim == leader);
         Thread.sleep(step.lasting());
         end(step.fault(), victim);
+        if (step.fault() instanceof Fault.DiskFull) {
+            restartIfItExits(victim);
+        }
         cluster.agree();
+    }
+
+    /** A server that could not write its Raft log exits, and relies on systemd to start it again. */
+    private void restartIfItExits(ServerProcess victim) throws IOException, InterruptedException {
+        cluster.awaitAgreementOrExit();
+        if (!victim.alive()) {
+            victim.start();
+        }
     }
 
     private ServerProcess victim(Target target, ServerProcess leader) {
