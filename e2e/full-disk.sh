@@ -39,6 +39,8 @@ leave() {
 free_space() { rm "$home/$1/filler"; }
 disk_verdict() { [ "$(api "$1" GET /v1/cluster/doctor | jq -r '.items[] | select(.name == "disks") | .verdict' | sort | head -n 1)" = "$2" ]; }
 leads() { api "$1" GET /v1/cluster | jq -e '.leader_id == .server_id'; }
+# log_fails N LINES: whether server N has reported a failed write of its Raft log after that many lines of its output.
+log_fails() { prints 'cannot write the Raft log' tail -n "+$(($2 + 1))" "$home/$1.log"; }
 # Does what systemd does: starts the server again if it has exited.
 writes_again() {
   kill -0 "${pids[$1]}" 2>/dev/null || launch "$1"
@@ -92,6 +94,7 @@ check_direct() {
 }
 
 check_raft() {
+  local logged
   small_disk 1
   found 1
   check_single_server 1
@@ -103,6 +106,15 @@ check_raft() {
   until_true "server 2 leads" leads 2
   until_true "server 1 forwards writes" org 1 forwarded
   until_true "server 2 reports the disk of server 1" disk_verdict 2 fail
+
+  say "== a server that cannot store its vote starts again"
+  logged=$(wc -l <"$home/1.log")
+  head -c 600M /dev/zero >>"$home/1/filler" 2>/dev/null || true
+  end 2 KILL
+  launch 2
+  until_true "server 1 fails in the election" log_fails 1 "$logged"
+  free_space 1
+  until_true "server 1 accepts writes again" writes_again 1
 }
 
 modes=("$@")

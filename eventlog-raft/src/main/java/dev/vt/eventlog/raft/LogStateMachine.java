@@ -48,7 +48,7 @@ final class LogStateMachine extends BaseStateMachine {
         /** The log has grown enough since the last snapshot to take another. */
         void snapshotDue();
 
-        /** Writing the Raft log has failed. Ratis refuses all further entries. */
+        /** Writing the Raft log or the vote has failed. The server must be restarted. */
         void logFailed(Throwable cause);
     }
 
@@ -82,6 +82,7 @@ final class LogStateMachine extends BaseStateMachine {
                 .startAndTransition(
                         () -> {
                             super.initialize(server, groupId, storage);
+                            VoteFile.install(storage, events::logFailed);
                             moveTo(applier.applied());
                         },
                         IOException.class);

@@ -1,6 +1,7 @@
 package dev.vt.eventlog.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.vt.eventlog.ProjectionSet;
 import dev.vt.eventlog.store.EventStore;
@@ -9,6 +10,7 @@ import dev.vt.testkit.log.Shop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +18,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +56,23 @@ class RaftFailureTest {
                 division.getStateMachine().event().notifyLogFailed(new IOException("No space left on device"), null));
 
         assertThat(failure).isEqualTo("the Raft log cannot be written: No space left on device");
+    }
+
+    @Test
+    void aVoteThatCannotBeWrittenIsAFailureAndKeepsThePreviousVote() throws Exception {
+        String failure = failureAfter((server, division) -> {
+            RaftStorage storage = division.getRaftStorage();
+            Path file = storage.getStorageDir().getCurrentDir().toPath().resolve("raft-meta");
+            String previous = Files.readString(file);
+            Files.createSymbolicLink(file.resolveSibling("raft-meta.tmp"), Path.of("/dev/full"));
+
+            assertThatIOException()
+                    .isThrownBy(() -> storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(9, null)));
+
+            assertThat(file).hasContent(previous).content().contains("term=1", "votedFor=" + server.getId());
+        });
+
+        assertThat(failure).startsWith("the Raft log cannot be written: ");
     }
 
     private String failureAfter(Fault fault) throws Exception {
