@@ -113,13 +113,17 @@ public final class FaultsMain {
         Injector injector = new Injector(cluster);
         try (Workload workload = Workload.start(CLIENTS, options.seed(), cluster::connect, fixture, recorder)) {
             long end = recorder.now() + options.seconds().toNanos();
-            for (FaultPlan.Step step : plan.steps()) {
-                if (recorder.now() > end) {
-                    break;
+            try {
+                for (FaultPlan.Step step : plan.steps()) {
+                    if (recorder.now() > end) {
+                        break;
+                    }
+                    injector.run(step, (begun, victim, leads) -> begins(begun, victim, leads, recorder));
                 }
-                injector.run(step, (begun, victim, leads) -> begins(begun, victim, leads, recorder));
+            } finally {
+                // A write that is missing from the history would be reported as a violation.
+                workload.stop();
             }
-            workload.stop();
         }
         cluster.agree();
         Workload.lastReads(cluster.operator(), fixture, recorder);
