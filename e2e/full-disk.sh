@@ -109,6 +109,8 @@ check_raft() {
 
   say "== a server that cannot store its vote starts again"
   logged=$(wc -l <"$home/1.log")
+  # Otherwise replacing the file would free the space for the next attempt.
+  ln "$home"/1/raft/*/current/raft-meta "$home/1/previous-vote"
   head -c 600M /dev/zero >>"$home/1/filler" 2>/dev/null || true
   end 2 KILL
   launch 2
