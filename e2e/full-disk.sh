@@ -11,10 +11,11 @@ source e2e/lib/servers.sh
 mounts=()
 unmount() {
   local status=$?
+  set +e
   umount --lazy "${mounts[@]}"
   return $status
 }
-trap 'set +e; unmount; finish' EXIT
+trap 'unmount; finish' EXIT
 
 # Server 3 runs in direct mode, the others in Raft mode.
 launch() {
@@ -112,7 +113,7 @@ check_raft() {
   # Otherwise replacing the file would free the space for the next attempt.
   ln "$home"/1/raft/*/current/raft-meta "$home/1/previous-vote"
   head -c 600M /dev/zero >>"$home/1/filler" 2>/dev/null || true
-  end 2 KILL
+  end 2 TERM
   launch 2
   until_true "server 1 fails in the election" log_fails 1 "$logged"
   free_space 1
