@@ -34,6 +34,7 @@ all_steps() { printf '%s\n' up site workloads disks node_killed node_returns nod
 step_summary() {
   expect_no_violation
   stop_role TERM watcher
+  expect_clean_timeline
   say "   $(jq -sr '"\(last.state) requests, of which \(map(select(.kind == "request")) | length) failed"' "$timeline")"
 }
 

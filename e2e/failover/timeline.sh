@@ -50,6 +50,10 @@ expect_failed_requests_within() {
 
 expect_no_violation() {
   kill -0 "$(cat "$home/watcher.pid")" || fail "the watcher has ended"
+  expect_clean_timeline
+}
+
+expect_clean_timeline() {
   ! grep '"kind": "violation"' "$timeline" >&2 || fail "the watcher saw a violation"
 }
 

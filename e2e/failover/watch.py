@@ -55,6 +55,8 @@ class Watcher:
         self.last: dict[tuple[str, str], tuple[str, str]] = {}
         self.vms: list[Vm] = []
         self.migrated_at: dict[str, float] = {}
+        self.unexplained: dict[Vm, list[str]] = {}
+        """VMs that were seen on several nodes while no migration was known. The next answer of the API decides."""
         self.untrue_since: dict[str, float] = {}
         self.requests = 0
 
@@ -105,6 +107,7 @@ class Watcher:
         return None
 
     def poll_api(self) -> None:
+        seen_before = self.unexplained.copy()
         nodes, vms, instances = (self.items(path) for path in ("/v1/nodes", "/v1/vms", self.settings.instances_path))
         if nodes is None or vms is None or instances is None:
             self.untrue_since.clear()
@@ -124,6 +127,13 @@ class Watcher:
             if vm.migrating:
                 self.migrated_at[vm.id] = time.monotonic()
             self.check_status(vm)
+        self.judge(seen_before, {vm.id for vm in self.vms if vm.migrating})
+
+    def judge(self, seen: dict[Vm, list[str]], migrating: set[str]) -> None:
+        for vm, hosts in seen.items():
+            del self.unexplained[vm]
+            if vm.id not in migrating:
+                self.print_change("violation", vm.name, "runs twice", ",".join(hosts))
 
     def check_status(self, vm: Vm) -> None:
         hosts = self.hosts_of(vm)
@@ -149,7 +159,7 @@ class Watcher:
             self.print_change("process", vm.name, "present" if hosts else "absent", ",".join(hosts))
             # A live migration has a paused process on one of its two nodes.
             if len(hosts) > 1 and time.monotonic() - self.migrated_at.get(vm.id, -MAX_SECONDS) > 10:
-                self.print_change("violation", vm.name, "runs twice", ",".join(hosts))
+                self.unexplained[vm] = hosts
             for host in hosts if vm.role == "db" else []:
                 if databases.setdefault(host, vm.name) != vm.name:
                     self.print_change("violation", vm.name, f"shares a node with {databases[host]}", host)
@@ -180,6 +190,7 @@ def main(settings_file: str) -> None:
         schedule = ((watcher.send_request, 0.1), (watcher.poll_api, 0.5), (watcher.check_processes, 0.2))
         for loop in [pool.submit(repeat, action, pause, stop) for action, pause in schedule]:
             loop.result()
+    watcher.judge(watcher.unexplained.copy(), set())
     watcher.print("summary", "requests", str(watcher.requests))
 
 
