@@ -320,6 +320,7 @@ class ServerMainTest {
         JsonNode before = cluster(token);
         Path file = temporary.resolve("backup.vt");
         assertThat(finish("backup", "--data-dir", dataDir().toString(), "--out", file.toString()))
+                .as(Files.readString(temporary.resolve("backup.log")))
                 .isZero();
         call(
                 "POST",
