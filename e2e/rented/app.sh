@@ -65,10 +65,17 @@ step_serve() {
   add_note 'written in a VM'
 }
 
+# has_snapshot NODE: for a VM with the web process's memory.
+has_snapshot() {
+  prints "memory_bytes=$((192 << 20)) " on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"'
+}
+
 step_outbound() {
   local node
   node=$(node_of web)
   [ "$node" != "$(node_of redis)" ] || fail "Redis should run on the other node"
+  # Until the snapshot is made, its VM takes the emulated host's only CPU for so long that the app's calls can time out.
+  expect_slowly 900 has_snapshot "$node"
   expect_outbound "192.0.2.${node#kvm-}"
 }
 
@@ -86,10 +93,6 @@ step_private_range() {
 
 # starts NODE COUNTER
 starts() { query "nodes describe $1 --events 0" ".item.observed.starts.$2"; }
-# has_snapshot NODE: for a VM with the web process's memory.
-has_snapshot() {
-  prints "memory_bytes=$((192 << 20)) " on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"'
-}
 counted() { [ "$(starts "$1" "$2")" -gt "$3" ]; }
 
 step_snapshot() {
