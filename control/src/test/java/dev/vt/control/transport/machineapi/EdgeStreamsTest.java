@@ -15,9 +15,13 @@ import dev.vt.api.proto.ToEdge;
 import dev.vt.control.testing.TestMember;
 import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestStream;
+import dev.vt.eventlog.EventFilter;
+import dev.vt.eventlog.EventReader;
+import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.Json;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -185,9 +189,24 @@ class EdgeStreamsTest {
                                 .setReasonCode(status.equals("failed") ? "bind_failed" : ""))
                         .build());
             }
-            // enrolled and three changes
-            await("changes", () -> shown(edge).path("resource_version").asInt() == 4);
+            // Messages are handled in order, so this one marks the end.
+            stream.send(FromEdge.newBuilder()
+                    .setRouteStatus(RouteStatus.newBuilder().setRouteId("rt_2").setStatus("bound"))
+                    .build());
+            await("the last status", () -> appendedStatuses(edge).contains("rt_2 bound"));
+
+            assertThat(appendedStatuses(edge)).containsExactly("rt_1 bound", "rt_1 failed", "rt_1 bound", "rt_2 bound");
         }
+    }
+
+    private static List<String> appendedStatuses(TestMember edge) {
+        EventFilter filter = EventFilter.type("edge.route_status_changed");
+        return server.control().store().read(0, EventReader.MAX_LIMIT, filter).events().stream()
+                .filter(event -> event.aggregate().id().equals(edge.id()))
+                .map(StoredEvent::payload)
+                .map(payload -> payload.path("route_id").asText() + " "
+                        + payload.path("status").asText())
+                .toList();
     }
 
     @Test
