@@ -82,7 +82,7 @@ public final class Instances {
     /**
      * Sets the desired state of an instance. The workload of a known instance is immutable.
      *
-     * @return false if the assignment was rejected because it changes the workload; the VM is left untouched
+     * @return false if the assignment has another workload, which is ignored; its desired state still applies
      */
     public boolean desire(Assignment assignment) {
         Running known = actors.get(assignment.instanceId());
@@ -103,11 +103,8 @@ public final class Instances {
         }
         WorkloadSpec before = known.actor().record().desired().workload();
         WorkloadSpec wanted = assignment.workload();
-        if (before != null && wanted != null && !before.specHash().equals(wanted.specHash())) {
-            log.error("assignment refused, spec changed instance={}", assignment.instanceId());
-            return false;
-        }
-        Assignment complete = wanted != null
+        boolean changed = before != null && wanted != null && !before.specHash().equals(wanted.specHash());
+        Assignment complete = wanted != null && !changed
                 ? assignment
                 : new Assignment(
                         assignment.instanceId(),
@@ -117,7 +114,7 @@ public final class Instances {
                         before,
                         assignment.drainDelayMs());
         known.actor().desire(complete);
-        return true;
+        return !changed;
     }
 
     /** Reports an incomplete assignment as failed, unless the instance is already known. */

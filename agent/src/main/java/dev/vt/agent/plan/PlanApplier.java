@@ -238,7 +238,8 @@ public final class PlanApplier {
         Set<String> changed = new TreeSet<>();
         for (Assignment assignment : document.plan().instances()) {
             named.add(assignment.instanceId());
-            if (!instances.desire(assignment)) {
+            if (!instances.desire(assignment) && assignment.desiredState() == NodePlan.DesiredState.RUNNING) {
+                log.warn("changed workload ignored instance={}", assignment.instanceId());
                 changed.add(assignment.instanceId());
             }
         }

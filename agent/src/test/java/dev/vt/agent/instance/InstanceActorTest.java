@@ -388,6 +388,17 @@ class InstanceActorTest extends SimulatedInstances {
     }
 
     @Test
+    void aStopAppliesEvenIfItsSpecHasChanged() {
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+
+        instances.desire(new Assignment(ID, 2, DesiredState.STOPPED, 5, Workloads.of(ID + "x").spec()));
+
+        awaitPhase(Phase.STOPPED);
+        assertThat(instances.record(ID).orElseThrow().workload()).isEqualTo(Workloads.of(ID).spec());
+    }
+
+    @Test
     void aKnownInstanceNeverChangesItsSpec() {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);

@@ -1,9 +1,12 @@
 package dev.vt.control.compute.instance;
 
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.apps.app.Apps;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.control.framework.resource.History;
+import dev.vt.control.iam.org.Orgs;
+import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewWrites;
@@ -16,6 +19,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,7 @@ public final class InstanceRows {
                     "instances_desired",
                     "process_type text COLLATE \"C\" NOT NULL",
                     "env_name text COLLATE \"C\" NOT NULL",
+                    "search_label text COLLATE \"C\" NOT NULL",
                     "node_id text COLLATE \"C\" NOT NULL",
                     "driver text COLLATE \"C\" NOT NULL",
                     "release_id text COLLATE \"C\" NOT NULL",
@@ -152,6 +157,7 @@ public final class InstanceRows {
         desired.put("process_type", a.processType());
         InstanceEvent.OfTask task = a.task();
         desired.put("env_name", task == null ? envName : task.envName());
+        desired.put("search_label", searchLabel(tx, event.owner(), task == null ? envName : task.envName()));
         desired.put("task_id", task == null ? null : task.id());
         desired.put("node_id", a.nodeId());
         desired.put("driver", a.driver());
@@ -176,6 +182,14 @@ public final class InstanceRows {
         status.put("restart_count", 0);
         status.put("status_since", at(event));
         STATUS.insert(tx, event, status);
+    }
+
+    /** The DNS search domain is part of the workload, which never changes, so it keeps the names of this moment. */
+    private static String searchLabel(Handle tx, Owner owner, String envName) {
+        String appId = Objects.requireNonNull(owner.appId());
+        String orgId = Objects.requireNonNull(owner.orgId());
+        return envName + "." + Apps.namesById(tx, List.of(appId)).get(appId) + "."
+                + Orgs.namesById(tx, List.of(orgId)).get(orgId);
     }
 
     private static void changeDesired(StoredEvent event, Handle tx, InstanceEvent.DesiredStateChanged changed) {

@@ -2,14 +2,12 @@ package dev.vt.control.compute.instance;
 
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.WorkloadSpec;
-import dev.vt.control.apps.app.Apps;
 import dev.vt.control.compute.workload.EffectiveProcess;
 import dev.vt.control.compute.workload.TaskWorkloads;
 import dev.vt.control.compute.workload.WorkloadSpecs;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.transport.machineapi.Sources;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
@@ -20,7 +18,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -71,34 +68,22 @@ public final class NodePlans implements Sources.Assignments {
     }
 
     private List<Row> rows(Handle handle, String nodeId) {
-        record Owners(String orgId, String appId) {}
-        List<Owners> owners = handle.createQuery(
-                        "SELECT DISTINCT org_id, app_id FROM instances_desired WHERE node_id = :node AND NOT finished")
-                .bind("node", nodeId)
-                .map((row, context) -> new Owners(row.getString("org_id"), row.getString("app_id")))
-                .list();
-        Optional<Node> node = owners.isEmpty() ? Optional.empty() : Nodes.find(handle, nodeId);
+        Optional<Node> node = Nodes.find(handle, nodeId);
         if (node.isEmpty()) {
             return List.of();
         }
-        Names names = new Names(
-                node.get().inventoryJson().path("arch").asText(""),
-                Orgs.namesById(handle, owners.stream().map(Owners::orgId).toList()),
-                Apps.namesById(handle, owners.stream().map(Owners::appId).toList()));
+        String arch = node.get().inventoryJson().path("arch").asText("");
         return handle
                 .createQuery("""
                         SELECT d.* FROM instances_desired d JOIN instances_status s ON s.id = d.id
                         WHERE d.node_id = :node AND NOT d.finished AND s.status <> 'stopped' ORDER BY d.id""")
                 .bind("node", nodeId)
-                .map((row, context) -> row(handle, row, names))
+                .map((row, context) -> row(handle, row, arch))
                 .list()
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
-
-    /** The node's architecture, and the names of its instances' orgs and apps by id. */
-    private record Names(String arch, Map<String, String> orgs, Map<String, String> apps) {}
 
     private record Row(
             WorkloadSpecs.Allocated instance,
@@ -142,12 +127,7 @@ public final class NodePlans implements Sources.Assignments {
                 && !workload.network().ports().isEmpty();
     }
 
-    private Optional<Row> row(Handle handle, ResultSet row, Names names) throws SQLException {
-        String org = names.orgs().get(row.getString("org_id"));
-        String app = names.apps().get(row.getString("app_id"));
-        if (org == null || app == null) {
-            return Optional.empty();
-        }
+    private Optional<Row> row(Handle handle, ResultSet row, String arch) throws SQLException {
         WorkloadSpecs.Allocated instance = new WorkloadSpecs.Allocated(
                 row.getString("org_id"),
                 row.getString("app_id"),
@@ -160,9 +140,9 @@ public final class NodePlans implements Sources.Assignments {
                 row.getString("group_spec_hash"),
                 row.getString("overlay_ipv6"),
                 Subnet.of(Ipv6Prefix.parse(row.getString("overlay_ipv6"))).resolver(),
-                String.join(".", row.getString("env_name"), app, org, Zone.NAME),
+                row.getString("search_label") + "." + Zone.NAME,
                 row.getString("driver"),
-                names.arch(),
+                arch,
                 InstanceRows.mounts(row.getString("mounts")));
         Optional<EffectiveProcess.Found> found =
                 processes.find(handle, instance.releaseId(), row.getString("env_name"), instance.processType());

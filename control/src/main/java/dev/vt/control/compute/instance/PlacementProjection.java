@@ -8,7 +8,7 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Maintains the views of groups and instances. They share one projection because each reads the other's rows. Also
- * reads releases and volume attachments.
+ * reads releases, volume attachments and the names of apps and orgs.
  */
 public final class PlacementProjection implements Projection {
     private final GroupRows groups;
@@ -24,7 +24,7 @@ public final class PlacementProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 3;
+        return 4;
     }
 
     @Override
