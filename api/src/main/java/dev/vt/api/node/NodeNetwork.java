@@ -1,6 +1,8 @@
 package dev.vt.api.node;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
@@ -254,6 +256,7 @@ public record NodeNetwork(
      * @param egress whether its instances may reach destinations outside the cluster
      * @param egressTo the allowed outside destinations; absent: all
      * @param ipv4 whether outside IPv4 addresses are reachable; absent: false
+     * @param formerLabels its labels before renames, which still resolve
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -264,13 +267,20 @@ public record NodeNetwork(
             boolean egress,
             @Nullable List<Destination> egressTo,
             @Nullable Boolean ipv4,
-            List<Member> members) {
+            List<Member> members,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> formerLabels) {
         /** The id of the environment that holds all standalone VMs, each as a process of its own. */
         public static final String VMS = "vms";
 
         public Environment {
             egressTo = egressTo == null ? null : List.copyOf(egressTo);
             members = List.copyOf(members);
+            formerLabels = List.copyOf(formerLabels);
+        }
+
+        /** Creates an environment that was never renamed. */
+        public Environment(String envId, String label, boolean internal, boolean egress, @Nullable List<Destination> egressTo, @Nullable Boolean ipv4, List<Member> members) {
+            this(envId, label, internal, egress, egressTo, ipv4, members, List.of());
         }
 
         /** Creates an environment whose egress is either all of IPv6 or nothing. */
@@ -293,9 +303,16 @@ public record NodeNetwork(
      *
      * @param ready whether the process's DNS name resolves to it
      * @param ports the ports that its process type declares, ascending
+     * @param searchLabel the label in its DNS search domain; absent if that is the environment's current one
      */
     @JsonNaming(SnakeCaseStrategy.class)
-    public record Member(String instanceId, String process, String address, boolean ready, List<Integer> ports) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Member(String instanceId, String process, String address, boolean ready, List<Integer> ports, @Nullable String searchLabel) {
+        /** Creates a member whose search domain is current. */
+        public Member(String instanceId, String process, String address, boolean ready, List<Integer> ports) {
+            this(instanceId, process, address, ready, ports, null);
+        }
+
         public Member {
             ports = List.copyOf(ports);
         }

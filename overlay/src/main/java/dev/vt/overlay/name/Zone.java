@@ -18,6 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A name is visible only to clients that may reach it. Apps with the same name in two projects of an org share their
  * DNS names; a client then sees its own environment in preference to others that it may reach.
+ *
+ * <p>The names from before a rename still resolve, unless the client may reach an environment that has them now. A guest cannot change
+ * its search domain, so that always means its own environment.
  */
 public final class Zone {
     /** The zone's name, without the trailing dot. */
@@ -37,11 +44,15 @@ public final class Zone {
     /** The zone before the first plan. */
     public static final Zone EMPTY = new Zone(List.of(), List.of(), List.of(), List.of(), Ipv4Addresses.NONE, 1, 1);
 
+    private static final Pattern PROCESS_AND_LABEL = Pattern.compile("(.+\\.)([^.]+\\.[^.]+\\.[^.]+)");
+
     private final Ipv4Addresses members;
     private final long ttlSeconds;
     private final long negativeTtlSeconds;
     private final Map<String, List<Name>> names = new HashMap<>();
     private final Map<Ipv6Prefix, String> envOf = new HashMap<>();
+    private final Map<Ipv6Prefix, String> formerSearchLabels = new HashMap<>();
+    private final Map<String, List<Environment>> byFormerLabel = new HashMap<>();
     private final Map<String, Environment> envs = new HashMap<>();
     private final Map<String, Set<String>> reachable = new HashMap<>();
 
@@ -88,10 +99,14 @@ public final class Zone {
         this.negativeTtlSeconds = negativeTtlSeconds;
         for (Environment env : environments) {
             envs.put(env.envId(), env);
+            env.formerLabels().forEach(label -> byFormerLabel.computeIfAbsent(label, absent -> new ArrayList<>()).add(env));
             for (Member member : env.members()) {
                 Ipv6Prefix address = Ipv6Prefix.parse(member.address());
                 Set<Integer> ports = Set.copyOf(member.ports());
                 envOf.put(address, env.envId());
+                if (member.searchLabel() != null) {
+                    formerSearchLabels.put(address, member.searchLabel());
+                }
                 add(label(member.instanceId()) + ".i", new Name(env.envId(), List.of(address), ports, null));
                 if (env.envId().equals(Environment.VMS)) {
                     List<Ipv6Prefix> running = member.ready() ? List.of(address) : List.of();
@@ -164,11 +179,32 @@ public final class Zone {
         if (clientEnv == null) {
             return new Answer.Absent();
         }
-        return names.getOrDefault(name, List.of()).stream()
-                .filter(found -> mayReach(clientEnv, found.envId()))
-                .min(Comparator.comparing(found -> !found.envId().equals(clientEnv)))
+        return visible(clientEnv, renamed(name, label -> label.equals(formerSearchLabels.get(client)) ? Stream.ofNullable(envs.get(clientEnv)) : Stream.empty()))
+                .or(() -> visible(clientEnv, names.getOrDefault(name, List.of()).stream()))
+                .or(() -> visible(clientEnv, renamed(name, label -> byFormerLabel.getOrDefault(label, List.of()).stream())))
                 .<Answer>map(found -> new Answer.Found(addresses(client, found), found.ports()))
                 .orElse(new Answer.Absent());
+    }
+
+    private Optional<Name> visible(String clientEnv, Stream<Name> candidates) {
+        return candidates
+                .filter(found -> mayReach(clientEnv, found.envId()))
+                .min(Comparator.comparing(found -> !found.envId().equals(clientEnv)));
+    }
+
+    /**
+     * Finds the current records for a name with a former label.
+     *
+     * @param holders returns the environments that had a label
+     */
+    private Stream<Name> renamed(String name, Function<String, Stream<Environment>> holders) {
+        Matcher parts = PROCESS_AND_LABEL.matcher(name);
+        if (!parts.matches()) {
+            return Stream.empty();
+        }
+        return holders.apply(parts.group(2))
+                .flatMap(env -> names.getOrDefault(parts.group(1) + env.label(), List.of()).stream()
+                        .filter(found -> found.envId().equals(env.envId())));
     }
 
     private List<Address> addresses(Ipv6Prefix client, Name name) {

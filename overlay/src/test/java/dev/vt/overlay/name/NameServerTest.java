@@ -3,6 +3,7 @@ package dev.vt.overlay.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodeNetwork.Allowance;
 import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.Member;
@@ -114,6 +115,47 @@ class NameServerTest {
 
         assertThat(addresses(ask(machines, WEB, "two.vm.vt.internal.", Type.AAAA, 0)))
                 .containsExactly(JOBS.address());
+    }
+
+    @Test
+    void aFormerNameResolvesForThoseWhoMayReachIt() {
+        String former = "instances.web.prod.shop.acme.vt.internal.";
+        List<Environment> envs = List.of(renamed(), single("env_b", "prod.blog.acme", STRANGER));
+        Zone open = Zone.of(allowing(envs, new Allowance("env_b", "env_a", 80)));
+
+        assertThat(addresses(ask(open, JOBS, "web.prod.shop.acme.vt.internal.", Type.AAAA, 0))).containsExactly(WEB_PROCESS);
+        assertThat(addresses(ask(open, STRANGER, former, Type.AAAA, 0))).containsExactly(WEB.address());
+        assertThat(ask(Zone.of(allowing(envs)), STRANGER, former, Type.AAAA, 0).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+    }
+
+    @Test
+    void aReusedNameMeansItsNewOwnerExceptInAnOldSearchDomain() {
+        String name = "instances.web.prod.shop.acme.vt.internal.";
+        List<Environment> envs = List.of(renamed(), single("env_b", "prod.shop.acme", STRANGER));
+        Zone reused = Zone.of(allowing(envs, new Allowance("env_a", "env_b", 80)));
+
+        assertThat(addresses(ask(reused, WEB, name, Type.AAAA, 0))).containsExactly(WEB.address());
+        assertThat(addresses(ask(reused, JOBS, name, Type.AAAA, 0))).containsExactly(STRANGER.address());
+        assertThat(addresses(ask(Zone.of(allowing(envs)), JOBS, name, Type.AAAA, 0)))
+                .as("an unreachable owner does not take the name")
+                .containsExactly(WEB.address());
+    }
+
+    /** {@code web} started before the rename, and {@code jobs} after it. */
+    private static Environment renamed() {
+        List<Member> members = List.of(
+                new Member("inst_1", "web", WEB.address(), true, List.of(), "prod.shop.acme"),
+                new Member("inst_2", "jobs", JOBS.address(), true, List.of()));
+        return new Environment("env_a", "prod.store.acme", true, true, null, null, members, List.of("prod.shop.acme"));
+    }
+
+    private static Environment single(String envId, String label, Ipv6Prefix address) {
+        return new Environment(envId, label, true, true, List.of(new Member("inst_3", "web", address.address(), true, List.of())));
+    }
+
+    private static NodeNetwork allowing(List<Environment> envs, Allowance... allowances) {
+        NodeNetwork base = Networks.of(envs, List.of());
+        return new NodeNetwork(base.subnet(), base.address(), base.block(), base.settings(), base.peers(), envs, List.of(), List.of(allowances), List.of());
     }
 
     private static Zone zoneOf(Member... members) {

@@ -21,12 +21,14 @@ import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.orgpolicy.OrgPolicies;
 import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
+import dev.vt.eventlog.Projection;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Serves the environment endpoints. */
 public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
@@ -88,6 +90,11 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
                         Settings::of,
                         this::onUpdate),
                 delete("Delete an environment that has no routes or volumes", ITEM, WRITE, this::onDelete));
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return Stream.concat(super.coreProjections().stream(), Stream.of(new NameHistoryProjection())).toList();
     }
 
     private App app(Call call) {

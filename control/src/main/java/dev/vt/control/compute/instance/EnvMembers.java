@@ -23,9 +23,10 @@ public final class EnvMembers {
      *
      * @param ready whether it is desired running and reported ready
      * @param ports the ports that its process type declares
+     * @param searchLabel the {@code <env>.<app>.<org>} of its DNS search domain
      */
     public record Placed(
-            String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports) {
+            String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports, String searchLabel) {
         public Placed {
             ports = List.copyOf(ports);
         }
@@ -45,7 +46,8 @@ public final class EnvMembers {
         return envIds.isEmpty()
                 ? List.of()
                 : handle.createQuery("""
-                                SELECT d.id, d.env_id, d.task_id, d.process_type, d.overlay_ipv6, d.desired_state, d.release_id, d.env_name, s.status
+                                SELECT d.id, d.env_id, d.task_id, d.process_type, d.overlay_ipv6, d.desired_state, d.release_id, d.env_name,
+                                  d.search_label, s.status
                                 FROM instances_desired d JOIN instances_status s ON s.id = d.id
                                 WHERE d.env_id = ANY(:envs) AND NOT d.finished ORDER BY d.id""")
                         .bindArray("envs", String.class, envIds)
@@ -84,7 +86,7 @@ public final class EnvMembers {
                     taskId.replace('_', '-'),
                     row.getString("overlay_ipv6"),
                     false,
-                    List.of());
+                    List.of(), row.getString("search_label"));
         }
         return new Placed(
                 row.getString("id"),
@@ -102,6 +104,6 @@ public final class EnvMembers {
                         .map(found -> found.process().ports().stream()
                                 .map(ProcessSpec.Port::internal)
                                 .toList())
-                        .orElse(List.of()));
+                        .orElse(List.of()), row.getString("search_label"));
     }
 }

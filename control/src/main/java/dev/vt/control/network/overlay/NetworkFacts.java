@@ -78,7 +78,7 @@ record NetworkFacts(
      * @param label {@code <env>.<app>.<org>}
      * @param egress the requested egress, before the cluster's limit is applied
      */
-    record Env(String envId, String label, Egress egress) {}
+    record Env(String envId, String label, List<String> formerLabels, Egress egress) {}
 
     /** Two nodes that cannot reach each other, and a third that relays between them. */
     record Relay(String nodeId, String otherNodeId, String viaNodeId) {
@@ -89,7 +89,7 @@ record NetworkFacts(
     }
 
     record Placed(
-            String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports) {
+            String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports, String searchLabel) {
         Placed {
             ports = List.copyOf(ports);
         }

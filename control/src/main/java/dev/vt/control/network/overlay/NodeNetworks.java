@@ -6,6 +6,7 @@ import dev.vt.api.node.NodeNetwork.Allowance;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.env.NameHistory;
 import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.cluster.metadata.Clusters;
@@ -47,7 +48,7 @@ public final class NodeNetworks implements Sources.Networks {
     private static final String NAT_LABEL = "nat";
     /** The network treats standalone VMs as the instances of one environment, named {@code <name>.vm}. */
     private static final NetworkFacts.Env VMS =
-            new NetworkFacts.Env(NodeNetwork.Environment.VMS, VmPlans.DOMAIN, Egress.INTERNET);
+            new NetworkFacts.Env(NodeNetwork.Environment.VMS, VmPlans.DOMAIN, List.of(), Egress.INTERNET);
 
     private static final Set<String> AFFECT_ALL_NODES =
             Set.of("route", "config", "network_policy", "overlay_relay", "vm", "network");
@@ -106,6 +107,7 @@ public final class NodeNetworks implements Sources.Networks {
                     "database.topology_changed",
                     "env.egress_set",
                     "env.deleted" -> new AffectedNodes(true, Set.of());
+            case "org.updated", "app.updated", "env.updated" -> new AffectedNodes(event.payload().has("name"), Set.of());
             default ->
                 new AffectedNodes(AFFECT_ALL_NODES.contains(event.aggregate().type()), Set.of());
         };
@@ -147,7 +149,7 @@ public final class NodeNetworks implements Sources.Networks {
                 Nodes.all(handle).stream().map(node -> host(node, located)).toList();
         List<NetworkFacts.Placed> vms = machines.stream()
                 .map(vm -> new NetworkFacts.Placed(
-                        vm.vmId(), VMS.envId(), vm.name(), vm.address(), vm.running(), List.of()))
+                        vm.vmId(), VMS.envId(), vm.name(), vm.address(), vm.running(), List.of(), VMS.label()))
                 .toList();
         List<String> local = members.envsOf(handle, nodeId);
         List<Allowance> allowances = NetworkPolicies.around(handle, local);
@@ -175,7 +177,7 @@ public final class NodeNetworks implements Sources.Networks {
                                                         .apply(each.processType()),
                                                 each.address(),
                                                 each.ready(),
-                                                each.ports())),
+                                                each.ports(), each.searchLabel())),
                                 vms.stream())
                         .toList(),
                 Stream.concat(targets(handle, envIds).stream(), vmTargets(vmRoutes, machines))
@@ -221,12 +223,13 @@ public final class NodeNetworks implements Sources.Networks {
                 envs.stream()
                         .map(env -> Objects.requireNonNull(env.row().orgId()))
                         .toList());
+        Map<String, List<String>> former = NameHistory.formerLabels(handle, envs);
         return envs.stream()
                 .map(env -> new NetworkFacts.Env(
                         env.id(),
                         env.name() + "." + apps.get(env.row().appId()) + "."
                                 + orgs.get(env.row().orgId()),
-                        egress.getOrDefault(env.id(), Egress.INTERNET)))
+                        former.getOrDefault(env.id(), List.of()), egress.getOrDefault(env.id(), Egress.INTERNET)))
                 .toList();
     }
 
