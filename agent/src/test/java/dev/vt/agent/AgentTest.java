@@ -200,6 +200,53 @@ class AgentTest {
     }
 
     @Test
+    void aRefusedPlanStopsWhatItOrdersAndNothingElse() {
+        Workloads omitted = Workloads.of("inst_omitted").tcpHealth(8080);
+        Workloads second = Workloads.of("inst_second").tcpHealth(8080);
+        server.send(Workloads.plan(1, web().running(1), second.running(1), omitted.running(1)));
+        List.of(ID, "inst_second", "inst_omitted").forEach(id -> server.awaitStatus(id, "ready"));
+
+        server.send(Workloads.plan("node_other", 2, false, omitted.desired(2, DesiredState.STOPPED)));
+        Await.until(
+                "the foreign plan is answered",
+                () -> server.planResults.stream().anyMatch(result -> result.getCursorEventId() == 2));
+        ObjectNode unreadable = (ObjectNode) Json.toTree(Workloads.plan(3, web().desired(2, DesiredState.STOPPED)));
+        unreadable.putArray("volumes").addObject();
+        server.sendPlan(Json.bytes(unreadable));
+        server.awaitStatus(ID, "stopped");
+        ObjectNode newer = (ObjectNode) Json.toTree(Workloads.plan(4, second.desired(2, DesiredState.STOPPED)));
+        server.sendPlan(Json.bytes(newer.put("spec_version", "v9")));
+        server.awaitStatus("inst_second", "stopped");
+
+        assertThat(server.history("inst_omitted")).last().isEqualTo("ready");
+    }
+
+    @Test
+    void anUnreadableWorkloadIsReportedAndDoesNotPreventAStop() {
+        server.send(Workloads.plan(1, web().running(1)));
+        server.awaitStatus(ID, "ready");
+
+        sendUnreadable(2, DesiredState.RUNNING);
+        Await.until(
+                "reported",
+                () -> server.heartbeats.stream()
+                        .anyMatch(heartbeat -> Json.parse(
+                                        heartbeat.getObservedJson().toByteArray())
+                                .at("/conditions/spec_invalid")
+                                .asText()
+                                .equals(ID)));
+        sendUnreadable(3, DesiredState.STOPPED);
+
+        server.awaitStatus(ID, "stopped");
+    }
+
+    private void sendUnreadable(long cursor, DesiredState state) {
+        ObjectNode plan = (ObjectNode) Json.toTree(Workloads.plan(cursor, web().desired(cursor, state)));
+        plan.withObject("/instances/0/workload").put("resources", "unknown");
+        server.sendPlan(Json.bytes(plan));
+    }
+
+    @Test
     void anAssignmentThatLacksAFieldFailsAndTheOthersRun() {
         ObjectNode plan = (ObjectNode) Json.toTree(
                 Workloads.plan(1, web().running(1), Workloads.of("inst_broken").running(1)));

@@ -2,6 +2,7 @@ package dev.vt.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.agent.actor.Timeline;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.FakeServer;
@@ -12,6 +13,7 @@ import dev.vt.api.node.PlannedVm.DesiredState;
 import dev.vt.api.node.PlannedVm.Operation.Kind;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.api.proto.VmStatus;
+import dev.vt.kernel.Json;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.sim.GuestScript;
@@ -76,6 +78,21 @@ class VmsTest {
         assertThat(node.host.vmCount()).isZero();
         assertThat(Files.exists(disk())).isFalse();
         Await.until("forgotten", () -> isEmpty("vm") && isEmpty("vm-run"));
+    }
+
+    @Test
+    void aVmIsStoppedEvenIfThePlanAndItsSpecAreUnreadable() {
+        plan(vm(1));
+        server.awaitVm(ID, 1, "running", PATIENCE);
+        ObjectNode plan =
+                (ObjectNode) Json.toTree(Workloads.vms(Workloads.NODE, ++cursor, wanted(1, 2, DesiredState.STOPPED)));
+        plan.putArray("volumes").addObject();
+        plan.withObject("/vms/0").put("spec", "unknown");
+
+        server.sendPlan(Json.bytes(plan));
+
+        server.awaitVm(ID, 1, "stopped", PATIENCE);
+        assertThat(disk()).exists();
     }
 
     /** Without vt's init, the VMM reports whether the VM runs and the power button stops it (ADR 146). */

@@ -174,6 +174,7 @@ public final class PlanApplier {
         } catch (IllegalArgumentException e) {
             log.error("plan is not readable", e);
             conditions.set("plan_refused", "not readable");
+            PlanDocument.workloadsOnly(received.json()).ifPresent(this::applyStops);
             received.reply().done("", 0, "plan_refused");
             return;
         }
@@ -200,9 +201,26 @@ public final class PlanApplier {
             case PlanDecision.Refuse(String reason, String detail) -> {
                 log.warn("plan refused plan={} cursor={} reason={} detail={}", planId, planCursor, reason, detail);
                 conditions.set(reason, detail);
+                applyStops(document.plan());
                 received.reply().done(planId, planCursor, reason);
             }
         }
+    }
+
+    /** Applies the stops that a refused plan orders. A workload that it merely omits keeps running. */
+    private void applyStops(NodePlan plan) {
+        if (!PlanDecision.mayStop(plan, clusterId, nodeId, cursor.get())) {
+            return;
+        }
+        plan.instances().stream().filter(PlanApplier::isStop).forEach(instances::desire);
+        machines.desire(plan.vms().stream()
+                .filter(vm -> vm.desiredState() == PlannedVm.DesiredState.STOPPED && vm.operation() == null)
+                .toList());
+    }
+
+    private static boolean isStop(Assignment assignment) {
+        return assignment.desiredState() == NodePlan.DesiredState.DRAINING
+                || assignment.desiredState() == NodePlan.DesiredState.STOPPED;
     }
 
     /** Returns the log retention in days of the environments that override the default. */
@@ -238,21 +256,30 @@ public final class PlanApplier {
         Set<String> changed = new TreeSet<>();
         for (Assignment assignment : document.plan().instances()) {
             named.add(assignment.instanceId());
-            if (!instances.desire(assignment) && assignment.desiredState() == NodePlan.DesiredState.RUNNING) {
+            if (!instances.desire(assignment) && !isStop(assignment)) {
                 log.warn("changed workload ignored instance={}", assignment.instanceId());
                 changed.add(assignment.instanceId());
             }
         }
-        if (changed.isEmpty()) {
-            conditions.clear("spec_changed");
-        } else {
-            conditions.set("spec_changed", String.join(" ", changed));
-        }
+        report("spec_changed", changed);
+        Set<String> unusable = new TreeSet<>(document.invalidVms());
+        unusable.forEach(id -> log.error("vm lacks required fields vm={}", id));
         for (PlanDocument.Invalid invalid : document.invalid()) {
             named.add(invalid.instanceId());
+            unusable.add(invalid.instanceId());
             log.error("assignment lacks required fields instance={}", invalid.instanceId());
             instances.refuse(invalid.instanceId(), invalid.generation());
         }
+        report("spec_invalid", unusable);
         instances.absentExcept(named);
+    }
+
+    /** Servers find the affected workloads by the ids in the condition's detail. */
+    private void report(String condition, Set<String> ids) {
+        if (ids.isEmpty()) {
+            conditions.clear(condition);
+        } else {
+            conditions.set(condition, String.join(" ", ids));
+        }
     }
 }

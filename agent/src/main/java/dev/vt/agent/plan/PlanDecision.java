@@ -20,7 +20,7 @@ sealed interface PlanDecision {
     record Ignore() implements PlanDecision {}
 
     /**
-     * The plan is rejected.
+     * The plan is rejected, except for the stops that it orders.
      *
      * @param reason {@code plan_refused} or {@code plan_held_mass_stop}
      */
@@ -53,6 +53,13 @@ sealed interface PlanDecision {
             return new Refuse("plan_held_mass_stop", stops.size() + " of " + running.size() + " would stop");
         }
         return new Apply();
+    }
+
+    /** Whether the stops of a refused plan apply: it must be for this node, and newer than the active plan. */
+    static boolean mayStop(NodePlan plan, String clusterId, String nodeId, long appliedCursor) {
+        return plan.clusterId().equals(clusterId)
+                && plan.nodeId().equals(nodeId)
+                && plan.cursorEventId() > appliedCursor;
     }
 
     private static Set<String> stops(NodePlan plan, Set<String> running) {

@@ -2,6 +2,7 @@ package dev.vt.agent.plan;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.api.node.NodeHoldings;
 import dev.vt.api.node.NodeNetwork;
@@ -17,7 +18,10 @@ import dev.vt.kernel.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +34,16 @@ import org.slf4j.LoggerFactory;
  * @param json the document as received, which is saved unchanged
  * @param plan the plan without the invalid assignments
  * @param invalid the assignments that lack a required field
+ * @param invalidVms the ids of the VMs that lack one
  * @param kept the instances that a restored server does not know, and that keep running
  */
-record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid> invalid, List<String> kept) {
+record PlanDocument(
+        byte[] json,
+        String specVersion,
+        NodePlan plan,
+        List<Invalid> invalid,
+        List<String> invalidVms,
+        List<String> kept) {
     private static final Logger log = LoggerFactory.getLogger(PlanDocument.class);
     private static final long MIN_MEMORY = 64L << 20;
     private static final Pattern ID = Pattern.compile("[a-z]{2,8}_[0-9a-z]{1,64}");
@@ -52,13 +63,14 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
         List<Invalid> invalid = new ArrayList<>();
         for (JsonNode node : required(root, "instances")) {
             String id = required(node, "instance_id").asText();
-            Assignment assignment = assignment(node);
+            Assignment assignment = orWithout("workload", node, PlanDocument::assignment);
             if (assignment == null) {
                 invalid.add(new Invalid(id, node.path("generation").asLong()));
             } else {
                 usable.add(assignment);
             }
         }
+        List<String> invalidVms = new ArrayList<>();
         NodePlan plan = new NodePlan(
                 required(root, "spec_version").asText(),
                 required(root, "cluster_id").asText(),
@@ -71,7 +83,7 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
                 volumes(root.path("volumes")),
                 jobs(root.path("jobs")),
                 pools(root.path("pools")),
-                vms(root.path("vms")),
+                vms(root.path("vms"), invalidVms::add),
                 network(root.path("network")),
                 logDays(root.path("log_days")),
                 elements(root.path("unredacted_logs"), String.class),
@@ -83,7 +95,39 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
                 plan.specVersion(),
                 plan,
                 List.copyOf(invalid),
+                List.copyOf(invalidVms),
                 elements(root.path(NodeHoldings.KEPT_INSTANCES), String.class));
+    }
+
+    /**
+     * Returns the plan with only its instances and VMs, whose stops apply even if another section is unusable.
+     * Empty if those cannot be read either.
+     */
+    static Optional<NodePlan> workloadsOnly(byte[] bytes) {
+        try {
+            return Json.parse(bytes) instanceof ObjectNode root
+                    ? Optional.of(parse(Json.bytes(root.retain(
+                                    "spec_version",
+                                    "cluster_id",
+                                    "node_id",
+                                    "plan_id",
+                                    "cursor_event_id",
+                                    "instances",
+                                    "vms")))
+                            .plan())
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            log.debug("could not read the workloads of a refused plan", e);
+            return Optional.empty();
+        }
+    }
+
+    /** Reads an entry, and if that fails, reads it without its spec, which a stop does not need. */
+    private static <T> @Nullable T orWithout(String spec, JsonNode entry, Function<JsonNode, @Nullable T> reader) {
+        T whole = reader.apply(entry);
+        return whole == null && entry instanceof ObjectNode object
+                ? reader.apply(object.deepCopy().without(spec))
+                : whole;
     }
 
     private static Map<String, Integer> logDays(JsonNode node) {
@@ -152,21 +196,30 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
     }
 
     /** Omits invalid VMs, which leaves them unchanged. */
-    private static List<PlannedVm> vms(JsonNode list) {
+    private static List<PlannedVm> vms(JsonNode list, Consumer<String> invalid) {
         List<PlannedVm> vms = new ArrayList<>();
         for (JsonNode each : list) {
-            try {
-                PlannedVm vm = StateFiles.LENIENT.treeToValue(each, PlannedVm.class);
-                if (isUsable(vm)) {
-                    vms.add(vm);
-                    continue;
-                }
-            } catch (JsonProcessingException e) {
-                log.debug("could not parse a vm in the plan", e);
+            // An operation finds the data disks in the spec.
+            PlannedVm vm = each.hasNonNull("operation") || each.hasNonNull("backup")
+                    ? vm(each)
+                    : orWithout("spec", each, PlanDocument::vm);
+            if (vm == null) {
+                invalid.accept(each.path("vm_id").asText());
+            } else {
+                vms.add(vm);
             }
-            log.error("vm lacks required fields vm={}", each.path("vm_id").asText());
         }
         return vms;
+    }
+
+    private static @Nullable PlannedVm vm(JsonNode node) {
+        try {
+            PlannedVm vm = StateFiles.LENIENT.treeToValue(node, PlannedVm.class);
+            return isUsable(vm) ? vm : null;
+        } catch (JsonProcessingException e) {
+            log.debug("could not parse a vm in the plan", e);
+            return null;
+        }
     }
 
     @SuppressWarnings("ConstantValue") // Jackson leaves absent components null.

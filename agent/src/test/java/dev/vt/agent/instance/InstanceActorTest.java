@@ -392,10 +392,12 @@ class InstanceActorTest extends SimulatedInstances {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);
 
-        instances.desire(new Assignment(ID, 2, DesiredState.STOPPED, 5, Workloads.of(ID + "x").spec()));
+        instances.desire(new Assignment(
+                ID, 2, DesiredState.STOPPED, 5, Workloads.of(ID + "x").spec()));
 
         awaitPhase(Phase.STOPPED);
-        assertThat(instances.record(ID).orElseThrow().workload()).isEqualTo(Workloads.of(ID).spec());
+        assertThat(instances.record(ID).orElseThrow().workload())
+                .isEqualTo(Workloads.of(ID).spec());
     }
 
     @Test

@@ -268,7 +268,9 @@ public record NodeNetwork(
             @Nullable List<Destination> egressTo,
             @Nullable Boolean ipv4,
             List<Member> members,
-            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> formerLabels) {
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<String> formerLabels) {
         /** The id of the environment that holds all standalone VMs, each as a process of its own. */
         public static final String VMS = "vms";
 
@@ -279,7 +281,14 @@ public record NodeNetwork(
         }
 
         /** Creates an environment that was never renamed. */
-        public Environment(String envId, String label, boolean internal, boolean egress, @Nullable List<Destination> egressTo, @Nullable Boolean ipv4, List<Member> members) {
+        public Environment(
+                String envId,
+                String label,
+                boolean internal,
+                boolean egress,
+                @Nullable List<Destination> egressTo,
+                @Nullable Boolean ipv4,
+                List<Member> members) {
             this(envId, label, internal, egress, egressTo, ipv4, members, List.of());
         }
 
@@ -307,7 +316,13 @@ public record NodeNetwork(
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Member(String instanceId, String process, String address, boolean ready, List<Integer> ports, @Nullable String searchLabel) {
+    public record Member(
+            String instanceId,
+            String process,
+            String address,
+            boolean ready,
+            List<Integer> ports,
+            @Nullable String searchLabel) {
         /** Creates a member whose search domain is current. */
         public Member(String instanceId, String process, String address, boolean ready, List<Integer> ports) {
             this(instanceId, process, address, ready, ports, null);

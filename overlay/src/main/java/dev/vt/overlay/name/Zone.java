@@ -99,7 +99,10 @@ public final class Zone {
         this.negativeTtlSeconds = negativeTtlSeconds;
         for (Environment env : environments) {
             envs.put(env.envId(), env);
-            env.formerLabels().forEach(label -> byFormerLabel.computeIfAbsent(label, absent -> new ArrayList<>()).add(env));
+            env.formerLabels()
+                    .forEach(label -> byFormerLabel
+                            .computeIfAbsent(label, absent -> new ArrayList<>())
+                            .add(env));
             for (Member member : env.members()) {
                 Ipv6Prefix address = Ipv6Prefix.parse(member.address());
                 Set<Integer> ports = Set.copyOf(member.ports());
@@ -179,9 +182,16 @@ public final class Zone {
         if (clientEnv == null) {
             return new Answer.Absent();
         }
-        return visible(clientEnv, renamed(name, label -> label.equals(formerSearchLabels.get(client)) ? Stream.ofNullable(envs.get(clientEnv)) : Stream.empty()))
+        return visible(
+                        clientEnv,
+                        renamed(
+                                name,
+                                label -> label.equals(formerSearchLabels.get(client))
+                                        ? Stream.ofNullable(envs.get(clientEnv))
+                                        : Stream.empty()))
                 .or(() -> visible(clientEnv, names.getOrDefault(name, List.of()).stream()))
-                .or(() -> visible(clientEnv, renamed(name, label -> byFormerLabel.getOrDefault(label, List.of()).stream())))
+                .or(() -> visible(
+                        clientEnv, renamed(name, label -> byFormerLabel.getOrDefault(label, List.of()).stream())))
                 .<Answer>map(found -> new Answer.Found(addresses(client, found), found.ports()))
                 .orElse(new Answer.Absent());
     }

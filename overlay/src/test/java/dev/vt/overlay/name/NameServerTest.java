@@ -123,9 +123,11 @@ class NameServerTest {
         List<Environment> envs = List.of(renamed(), single("env_b", "prod.blog.acme", STRANGER));
         Zone open = Zone.of(allowing(envs, new Allowance("env_b", "env_a", 80)));
 
-        assertThat(addresses(ask(open, JOBS, "web.prod.shop.acme.vt.internal.", Type.AAAA, 0))).containsExactly(WEB_PROCESS);
+        assertThat(addresses(ask(open, JOBS, "web.prod.shop.acme.vt.internal.", Type.AAAA, 0)))
+                .containsExactly(WEB_PROCESS);
         assertThat(addresses(ask(open, STRANGER, former, Type.AAAA, 0))).containsExactly(WEB.address());
-        assertThat(ask(Zone.of(allowing(envs)), STRANGER, former, Type.AAAA, 0).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+        assertThat(ask(Zone.of(allowing(envs)), STRANGER, former, Type.AAAA, 0).getRcode())
+                .isEqualTo(Rcode.NXDOMAIN);
     }
 
     @Test
@@ -150,12 +152,22 @@ class NameServerTest {
     }
 
     private static Environment single(String envId, String label, Ipv6Prefix address) {
-        return new Environment(envId, label, true, true, List.of(new Member("inst_3", "web", address.address(), true, List.of())));
+        return new Environment(
+                envId, label, true, true, List.of(new Member("inst_3", "web", address.address(), true, List.of())));
     }
 
     private static NodeNetwork allowing(List<Environment> envs, Allowance... allowances) {
         NodeNetwork base = Networks.of(envs, List.of());
-        return new NodeNetwork(base.subnet(), base.address(), base.block(), base.settings(), base.peers(), envs, List.of(), List.of(allowances), List.of());
+        return new NodeNetwork(
+                base.subnet(),
+                base.address(),
+                base.block(),
+                base.settings(),
+                base.peers(),
+                envs,
+                List.of(),
+                List.of(allowances),
+                List.of());
     }
 
     private static Zone zoneOf(Member... members) {

@@ -94,7 +94,8 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
 
     @Override
     public List<Projection> coreProjections() {
-        return Stream.concat(super.coreProjections().stream(), Stream.of(new NameHistoryProjection())).toList();
+        return Stream.concat(super.coreProjections().stream(), Stream.of(new NameHistoryProjection()))
+                .toList();
     }
 
     private App app(Call call) {

@@ -31,7 +31,10 @@ public final class NameHistory {
     }
 
     private static List<String> parts(Env env) {
-        return List.of(env.id(), requireNonNull(env.row().appId()), requireNonNull(env.row().orgId()));
+        return List.of(
+                env.id(),
+                requireNonNull(env.row().appId()),
+                requireNonNull(env.row().orgId()));
     }
 
     private static List<String> replay(List<String> parts, Map<String, List<Naming>> namings) {
@@ -47,6 +50,10 @@ public final class NameHistory {
                 labels.add(parts.stream().map(names::get).collect(Collectors.joining(".")));
             }
         }
-        return labels.reversed().stream().distinct().skip(1).limit(MAX_FORMER_LABELS).toList();
+        return labels.reversed().stream()
+                .distinct()
+                .skip(1)
+                .limit(MAX_FORMER_LABELS)
+                .toList();
     }
 }

@@ -26,7 +26,13 @@ public final class EnvMembers {
      * @param searchLabel the {@code <env>.<app>.<org>} of its DNS search domain
      */
     public record Placed(
-            String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports, String searchLabel) {
+            String instanceId,
+            String envId,
+            String processType,
+            String address,
+            boolean ready,
+            List<Integer> ports,
+            String searchLabel) {
         public Placed {
             ports = List.copyOf(ports);
         }
@@ -86,7 +92,8 @@ public final class EnvMembers {
                     taskId.replace('_', '-'),
                     row.getString("overlay_ipv6"),
                     false,
-                    List.of(), row.getString("search_label"));
+                    List.of(),
+                    row.getString("search_label"));
         }
         return new Placed(
                 row.getString("id"),
@@ -104,6 +111,7 @@ public final class EnvMembers {
                         .map(found -> found.process().ports().stream()
                                 .map(ProcessSpec.Port::internal)
                                 .toList())
-                        .orElse(List.of()), row.getString("search_label"));
+                        .orElse(List.of()),
+                row.getString("search_label"));
     }
 }

@@ -36,9 +36,16 @@ public final class InstanceHandlers {
     private final Envs envs;
     private final Instances instances;
     private final SleepReports sleep;
+    private final AgentRefusals refusals;
 
     public InstanceHandlers(
-            Mutations mutations, StateReader state, Envs envs, Instances instances, SleepReports sleep) {
+            Mutations mutations,
+            StateReader state,
+            Envs envs,
+            Instances instances,
+            SleepReports sleep,
+            AgentRefusals refusals) {
+        this.refusals = refusals;
         this.sleep = sleep;
         this.mutations = mutations;
         this.state = state;
@@ -76,8 +83,8 @@ public final class InstanceHandlers {
                     .page(
                             call,
                             handle,
-                            (row, context) ->
-                                    RecordJson.write(InstanceResponse.of(Instance.of(row), regions, outages, sleep)));
+                            (row, context) -> RecordJson.write(
+                                    InstanceResponse.of(Instance.of(row), regions, outages, sleep, refusals)));
         });
     }
 
@@ -116,7 +123,7 @@ public final class InstanceHandlers {
     }
 
     private ObjectNode show(Instance instance) {
-        return RecordJson.write(
-                InstanceResponse.of(instance, state.read(Nodes::regions), state.read(NodeOutage::all), sleep));
+        return RecordJson.write(InstanceResponse.of(
+                instance, state.read(Nodes::regions), state.read(NodeOutage::all), sleep, refusals));
     }
 }

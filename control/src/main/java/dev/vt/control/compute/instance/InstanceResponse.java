@@ -65,11 +65,20 @@ record InstanceResponse(
             Instant since) {}
 
     static InstanceResponse of(
-            Instance instance, Map<String, String> regions, Map<String, NodeOutage> outages, SleepReports sleep) {
+            Instance instance,
+            Map<String, String> regions,
+            Map<String, NodeOutage> outages,
+            SleepReports sleep,
+            AgentRefusals refusals) {
         String status = instance.status().word();
         String reasonCode = instance.statusReason() != null ? instance.statusReason() : instance.desiredReason();
         String detail = instance.detail();
         boolean ready = instance.ready();
+        AgentRefusals.Refusal refusal = refusals.of(instance).orElse(null);
+        if (refusal != null && instance.statusReason() == null) {
+            reasonCode = refusal.code();
+            detail = refusal.detail;
+        }
         NodeOutage outage = outages.get(instance.nodeId());
         if (outage != null && Instance.REPORTED.contains(instance.status())) {
             detail = outage.describe() + "; the instance was last reported " + status;

@@ -2,6 +2,7 @@ package dev.vt.control.compute.placement;
 
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.compute.instance.AgentRefusals;
 import dev.vt.control.compute.instance.BackendProjection;
 import dev.vt.control.compute.instance.DeployLookup;
 import dev.vt.control.compute.instance.EnvMembers;
@@ -27,6 +28,7 @@ import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.NodeConditions;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.History;
 import dev.vt.control.framework.resource.Mutations;
@@ -60,6 +62,7 @@ public final class PlacementFeature implements Feature {
     private final GroupStatuses statuses;
     private final PlacementHandlers handlers;
     private final InstanceHandlers instanceHandlers;
+    private final AgentRefusals refusals;
     private final IpamHandlers addresses;
     private final SchedulerReconciler scheduler;
 
@@ -99,7 +102,8 @@ public final class PlacementFeature implements Feature {
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);
         this.handlers = new PlacementHandlers(state, envs, statuses, scheduled, sleep, deployLookup);
-        this.instanceHandlers = new InstanceHandlers(mutations, state, envs, instances, sleep);
+        this.refusals = new AgentRefusals(state, heartbeats);
+        this.instanceHandlers = new InstanceHandlers(mutations, state, envs, instances, sleep, refusals);
         this.addresses = new IpamHandlers(mutations, state, new AddressLeaks(state, heartbeats), clock);
         this.scheduler = new SchedulerReconciler(state, snapshots, system, clock, ids, settings, memory);
     }
@@ -164,6 +168,11 @@ public final class PlacementFeature implements Feature {
     @Override
     public List<String> openApiFragments() {
         return List.of("placement", "ipam");
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(refusals.overview());
     }
 
     @Override

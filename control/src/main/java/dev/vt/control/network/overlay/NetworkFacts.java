@@ -89,7 +89,13 @@ record NetworkFacts(
     }
 
     record Placed(
-            String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports, String searchLabel) {
+            String instanceId,
+            String envId,
+            String processType,
+            String address,
+            boolean ready,
+            List<Integer> ports,
+            String searchLabel) {
         Placed {
             ports = List.copyOf(ports);
         }

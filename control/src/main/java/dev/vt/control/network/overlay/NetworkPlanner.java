@@ -174,7 +174,8 @@ final class NetworkPlanner {
 
     private static List<Environment> environments(NetworkFacts facts, NetworkSection config) {
         Map<String, List<Member>> members = new TreeMap<>();
-        Map<String, String> labels = facts.environments().stream().collect(Collectors.toMap(NetworkFacts.Env::envId, NetworkFacts.Env::label));
+        Map<String, String> labels = facts.environments().stream()
+                .collect(Collectors.toMap(NetworkFacts.Env::envId, NetworkFacts.Env::label));
         for (Placed instance : facts.instances()) {
             members.computeIfAbsent(instance.envId(), env -> new ArrayList<>())
                     .add(new Member(
@@ -182,7 +183,10 @@ final class NetworkPlanner {
                             instance.processType(),
                             instance.address(),
                             instance.ready(),
-                            instance.ports().stream().distinct().sorted().toList(), instance.searchLabel().equals(labels.get(instance.envId())) ? null : instance.searchLabel()));
+                            instance.ports().stream().distinct().sorted().toList(),
+                            instance.searchLabel().equals(labels.get(instance.envId()))
+                                    ? null
+                                    : instance.searchLabel()));
         }
         Egress limit = Egress.clusterLimit(config);
         return facts.environments().stream()
@@ -195,7 +199,8 @@ final class NetworkPlanner {
                             egress.mode() != Egress.Mode.NONE,
                             egress.mode() == Egress.Mode.LIST ? egress.destinations() : null,
                             egress.ipv4() ? true : null,
-                            members.getOrDefault(env.envId(), List.of()), env.formerLabels().stream().sorted().toList());
+                            members.getOrDefault(env.envId(), List.of()),
+                            env.formerLabels().stream().sorted().toList());
                 })
                 .toList();
     }

@@ -107,7 +107,8 @@ public final class NodeNetworks implements Sources.Networks {
                     "database.topology_changed",
                     "env.egress_set",
                     "env.deleted" -> new AffectedNodes(true, Set.of());
-            case "org.updated", "app.updated", "env.updated" -> new AffectedNodes(event.payload().has("name"), Set.of());
+            case "org.updated", "app.updated", "env.updated" ->
+                new AffectedNodes(event.payload().has("name"), Set.of());
             default ->
                 new AffectedNodes(AFFECT_ALL_NODES.contains(event.aggregate().type()), Set.of());
         };
@@ -177,7 +178,8 @@ public final class NodeNetworks implements Sources.Networks {
                                                         .apply(each.processType()),
                                                 each.address(),
                                                 each.ready(),
-                                                each.ports(), each.searchLabel())),
+                                                each.ports(),
+                                                each.searchLabel())),
                                 vms.stream())
                         .toList(),
                 Stream.concat(targets(handle, envIds).stream(), vmTargets(vmRoutes, machines))
@@ -229,7 +231,8 @@ public final class NodeNetworks implements Sources.Networks {
                         env.id(),
                         env.name() + "." + apps.get(env.row().appId()) + "."
                                 + orgs.get(env.row().orgId()),
-                        former.getOrDefault(env.id(), List.of()), egress.getOrDefault(env.id(), Egress.INTERNET)))
+                        former.getOrDefault(env.id(), List.of()),
+                        egress.getOrDefault(env.id(), Egress.INTERNET)))
                 .toList();
     }
 

@@ -71,7 +71,14 @@ class NetworkPlannerTest {
                 List.of(node(1, true)),
                 List.of(new Env("env_a", "prod.shop.acme", List.of(), Egress.INTERNET)),
                 List.of(
-                        new Placed("inst_1", "env_a", "web", "fd00:1:2:0:101::1", true, List.of(8443, 8080), "prod.shop.acme"),
+                        new Placed(
+                                "inst_1",
+                                "env_a",
+                                "web",
+                                "fd00:1:2:0:101::1",
+                                true,
+                                List.of(8443, 8080),
+                                "prod.shop.acme"),
                         new Placed("inst_2", "env_a", "jobs", "fd00:1:2:0:101::2", false, List.of(), "prod.shop.acme")),
                 List.of(
                         new Target("env_a", "web", 8443, true),

@@ -105,26 +105,45 @@ class NodeNetworksTest {
             Shop shop = Shop.on(server).inAnotherOrg("old");
             shop.deployed("one", Shop.MANIFEST);
             await("the instance is ready", () -> ready(node) == 1);
-            List<NodePlan.Assignment> before = Objects.requireNonNull(node.plan()).instances();
+            List<NodePlan.Assignment> before =
+                    Objects.requireNonNull(node.plan()).instances();
 
             rename(node, shop.app(), "store", "prod.store.old");
             rename(node, shop.org(), "new", "prod.store.new");
             rename(node, shop.env(), "live", "live.store.new");
 
             assertThat(Objects.requireNonNull(node.plan()).instances()).isEqualTo(before);
-            NodeNetwork.Environment env = network(node).orElseThrow().environments().getFirst();
+            NodeNetwork.Environment env =
+                    network(node).orElseThrow().environments().getFirst();
             assertThat(env.formerLabels()).containsExactly("prod.old.old", "prod.store.new", "prod.store.old");
-            assertThat(env.members()).extracting(NodeNetwork.Member::searchLabel).containsExactly("prod.old.old");
+            assertThat(env.members())
+                    .extracting(NodeNetwork.Member::searchLabel)
+                    .containsExactly("prod.old.old");
 
             shop.deployed("two", Shop.MANIFEST);
-            await("a new instance has the new names", () -> Objects.requireNonNull(node.plan()).instances().stream()
-                    .anyMatch(each -> Objects.requireNonNull(each.workload()).network().search().equals(List.of("live.store.new.vt.internal"))));
+            await(
+                    "a new instance has the new names",
+                    () -> Objects.requireNonNull(node.plan()).instances().stream()
+                            .anyMatch(each -> Objects.requireNonNull(each.workload())
+                                    .network()
+                                    .search()
+                                    .equals(List.of("live.store.new.vt.internal"))));
         }
     }
 
     private void rename(TestNode node, String path, String name, String label) {
-        assertThat(server.operator().patch(path, Json.object().put("name", name)).status()).isEqualTo(200);
-        await(label, () -> network(node).orElseThrow().environments().getFirst().label().equals(label));
+        assertThat(server.operator()
+                        .patch(path, Json.object().put("name", name))
+                        .status())
+                .isEqualTo(200);
+        await(
+                label,
+                () -> network(node)
+                        .orElseThrow()
+                        .environments()
+                        .getFirst()
+                        .label()
+                        .equals(label));
     }
 
     @Test
