@@ -81,7 +81,7 @@ step_nixos() {
     jq -r ".settings.$role | to_entries[] | \"\(.key) = \(.value | tojson)\"" "$work/nixos.json" > "$work/$role.toml"
     expect_exit 0 ./vt $role run --config "$work/$role.toml" --check-config
   done
-  jq -e '.failedAssertions == [] and .refusesPassword and .opensDns' "$work/nixos.json" >/dev/null || fail "the module's assertions are wrong"
+  jq -e '.failedAssertions == [] and .refusesPassword and .opensDns and .reloadsEdge' "$work/nixos.json" >/dev/null || fail "the module's assertions are wrong"
 }
 
 step_machines() {

@@ -77,7 +77,7 @@ stage_full() {
   cp -r "$(readlink -f "$bundle_link")" "$tree/kernels/"
   for script in "$packaging"/libexec/*.sh; do install -m755 "$script" "$tree/libexec/$(basename "$script" .sh)"; done
   install -m755 $packaging/install.sh "$tree/install"
-  cp -r $packaging/systemd $packaging/nixos monitoring "$tree/share/"
+  cp -r $packaging/systemd $packaging/needrestart $packaging/nixos monitoring "$tree/share/"
   cp -r docs "$tree/share/doc"
   # Two builds of one commit can differ, so the name of a release includes its content.
   echo "$version-$(cat "$tree"/vt "$tree"/*.aot "$tree"/libexec/* "$tree"/kernels/*/bundle.json | sha256sum | cut -c1-8)" > "$tree/release"
@@ -92,12 +92,15 @@ build_deb() {
   install -Dm644 -t "$root/lib/systemd/system" "$package"/share/systemd/*.service
   install -Dm644 "$package/share/systemd/sysusers.conf" "$root/usr/lib/sysusers.d/vt.conf"
   install -Dm644 "$package/share/systemd/tmpfiles.conf" "$root/usr/lib/tmpfiles.d/vt.conf"
+  install -Dm644 "$package/share/needrestart/vt.conf" "$root/etc/needrestart/conf.d/vt.conf"
+  install -Dm755 "$package/share/needrestart/reload-edge.sh" "$root/etc/needrestart/restart.d/vt-edge.service"
+  find "$root/etc" -type f -printf '/etc/%P\n' | sort > "$root/DEBIAN/conffiles"
   install -Dm644 "$package/share/completion/vt.bash" "$root/usr/share/bash-completion/completions/vt"
   install -Dm644 "$package/share/completion/vt.fish" "$root/usr/share/fish/vendor_completions.d/vt.fish"
   { echo '#compdef vt' && cat "$package/share/completion/vt.zsh" && echo '_vt "$@"'; } > "$root/usr/share/zsh/vendor-completions/_vt"
   install -Dm644 $packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/vt"
   mv "$package/share/doc" "$doc"
-  rm -r "$package"/share/{completion,nixos,systemd} "$package/install"
+  rm -r "$package"/share/{completion,needrestart,nixos,systemd} "$package/install"
   install -m644 $packaging/debian/copyright "$doc/"
   printf 'vt (%s) unstable; urgency=medium\n\n  * See the Git history.\n\n -- %s  %s\n' \
     "$version" "$(sed -n 's/^Maintainer: //p' $packaging/debian/control)" "$(date -R)" | gzip -9n > "$doc/changelog.gz"

@@ -19,6 +19,9 @@ install -Dm644 -t /usr/local/lib/systemd/system share/systemd/*.service
 install -Dm644 share/systemd/sysusers.conf /usr/local/lib/sysusers.d/vt.conf
 install -Dm644 share/systemd/tmpfiles.conf /usr/local/lib/tmpfiles.d/vt.conf
 install -Dm644 share/completion/vt.bash /usr/local/share/bash-completion/completions/vt
+# The operator may have edited these two.
+[ -e /etc/needrestart/conf.d/vt.conf ] || install -Dm644 share/needrestart/vt.conf /etc/needrestart/conf.d/vt.conf
+[ -e /etc/needrestart/restart.d/vt-edge.service ] || install -Dm755 share/needrestart/reload-edge.sh /etc/needrestart/restart.d/vt-edge.service
 mkdir -p /usr/local/bin
 ln -sfn /usr/lib/vt/current/vt /usr/local/bin/vt
 exec libexec/activate

@@ -18,7 +18,7 @@ let
       listOf = type: value: isList value && all type value;
     };
   };
-  programs = [ "ansible" "bash" "bubblewrap" "crun" "e2fsprogs" "iproute2" "nftables" "openssh" "procps" "qemu" "restic"
+  programs = [ "ansible" "bash" "bubblewrap" "crun" "e2fsprogs" "iproute2" "iptables" "nftables" "openssh" "procps" "qemu" "restic"
     "squashfs-tools-ng" "tayga" "util-linux" "wireguard-tools" ];
   pkgs = builtins.listToAttrs (map (name: { inherit name; value = name; }) programs) // {
     formats.toml = _: { generate = _: settings: settings; };
@@ -63,6 +63,7 @@ in
   inherit parts;
   settings = { server = file "server"; agent = file "agent"; edge = file "edge"; };
   opensDns = elem 53 (concatMap (part: part.networking.firewall.allowedUDPPorts or [ ]) parts);
+  reloadsEdge = builtins.any (part: part.systemd.services.vt-edge.reloadIfChanged or false) parts;
   failedAssertions = failed parts;
   refusesPassword = failed (evaluate { server = { enable = true; settings.postgres_url = "postgresql://vt:secret@db/vt"; }; }) != [ ];
 }

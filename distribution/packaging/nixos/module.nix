@@ -79,7 +79,7 @@ let
   };
 
   units = pkgs.runCommand "vt-units" { } "install -Dm644 -t $out/lib/systemd/system ${cfg.package}/lib/vt/share/systemd/*.service";
-  agentPath = with pkgs; [ bash crun e2fsprogs iproute2 nftables procps qemu restic squashfs-tools-ng tayga util-linux wireguard-tools ];
+  agentPath = with pkgs; [ bash crun e2fsprogs iproute2 iptables nftables procps qemu restic squashfs-tools-ng tayga util-linux wireguard-tools ];
   startEdge = [ "" "${cfg.package}/lib/vt/libexec/start-edge /etc/vt/edge.toml /run/vt-edge/pid" ];
   hasPassword = url: url != null && builtins.match ".*(://[^/@]*:[^/@]*@|password=).*" url != null;
 in
@@ -135,7 +135,10 @@ in
       users = user "edge";
       environment.etc."vt/edge.toml".source = configFile "edge";
       systemd.tmpfiles.rules = [ "d /var/lib/vt/edge 0700 vt-edge vt-edge" ];
-      systemd.services.vt-edge = service "edge" [ pkgs.bash ] { ExecStart = startEdge; ExecReload = startEdge; };
+      systemd.services.vt-edge = service "edge" [ pkgs.bash ] { ExecStart = startEdge; ExecReload = startEdge; } // {
+        # A reload starts the new package with the new settings, and keeps the ports open.
+        reloadIfChanged = true;
+      };
     })
     (mkIf (cfg.edge.enable && cfg.edge.openFirewall) {
       networking.firewall.allowedTCPPorts = [ 80 443 ];

@@ -33,6 +33,7 @@ import dev.vt.kernel.Json;
 import dev.vt.telemetry.Exposition;
 import dev.vt.telemetry.MachineMetrics;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -61,6 +62,8 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     private static final Duration TICK_LIMIT = Duration.ofSeconds(5);
     private static final Duration TAKEOVER_POLL = Duration.ofMillis(50);
     private static final Duration ADMIN_RELEASE_LIMIT = Duration.ofSeconds(10);
+    /** A service manager starts the next process only after this one has exited, and the ports are closed until then. */
+    private static final Duration MAX_DRAIN_WITHOUT_SUCCESSOR = Duration.ofSeconds(5);
 
     private final EdgeOptions options;
     private final EdgeIdentity identity;
@@ -312,8 +315,10 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     /**
      * Reports not ready, waits for load balancers to notice, closes the listeners, and waits for open connections. If a
      * successor has taken over, the host stays ready, and the successor gets the admin port instead.
+     *
+     * @return how long open connections were allowed to continue
      */
-    void drain() throws InterruptedException {
+    Duration drain() throws InterruptedException {
         boolean replaced = pidFile.flatMap(PidFile::otherEdge).isPresent();
         if (replaced) {
             closeAdmin();
@@ -327,8 +332,15 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         follower.close();
         // It would answer without the challenges that arrive from now on.
         dns.close();
-        int left = relay.drain(options.drainTime().orElse(relay.settings().drain()));
-        log.info("edge drained reset={}", left);
+        List<InetSocketAddress> released = relay.stopListening();
+        boolean successor = pidFile.isPresent() ? replaced : OtherListeners.serveAll(released);
+        Duration limit = options.drainTime().orElse(relay.settings().drain());
+        if (!successor && limit.compareTo(MAX_DRAIN_WITHOUT_SUCCESSOR) > 0) {
+            limit = MAX_DRAIN_WITHOUT_SUCCESSOR;
+        }
+        int left = relay.drain(limit);
+        log.info("edge drained reset={} successor={} limit_s={}", left, successor, limit.toSeconds());
+        return limit;
     }
 
     @Override

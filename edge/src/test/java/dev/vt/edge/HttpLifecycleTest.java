@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -97,10 +98,7 @@ class HttpLifecycleTest {
 
         Edge old = fixture.edge;
         try (old) {
-            FutureTask<Void> drain = new FutureTask<>(() -> {
-                old.drain();
-                return null;
-            });
+            FutureTask<Duration> drain = new FutureTask<>(old::drain);
             try (RawHttp busy = fixture.https(HOST)) {
                 assertThat(busy.get(HOST, "/").status()).isEqualTo(200);
                 fixture.edge = fixture.start(TestPorts.reserve());
@@ -120,10 +118,37 @@ class HttpLifecycleTest {
                 busy.socket.close();
                 newClients.get();
             }
-            drain.get();
+            assertThat(drain.get()).as("the configured drain time").hasSeconds(30);
             assertThat(old.status().openConnections()).isZero();
         }
         assertThat(fixture.get("/").status()).isEqualTo(200);
+    }
+
+    @Test
+    void withoutASuccessorOpenConnectionsDelayTheExitOnlyBriefly() throws Exception {
+        int rawPort = TestPorts.reserve();
+        try (TestBackend tunnel = RawHttp.backend(connection -> {
+            connection.readHead();
+            connection.write("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n");
+            connection.in.readAllBytes();
+        })) {
+            fixture.routes(table -> table.http("rt_app", HOST, "", fixture.httpsPort, tunnel.port())
+                    .tcp("rt_raw", rawPort, mirror.port()));
+            fixture.certificates(fixture.authority.site(HOST));
+            ProcessHandle proxy = proxy();
+            try (RawHttp raw = new RawHttp(new Socket(IPV6, rawPort));
+                    RawHttp webSocket = fixture.https(HOST)) {
+                assertThat(raw.get(HOST, "/").status()).isEqualTo(200);
+                webSocket.write("GET / HTTP/1.1\r\nHost: " + HOST + "\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n");
+                assertThat(webSocket.readHead().status()).isEqualTo(101);
+
+                assertThat(fixture.edge.drain()).hasSeconds(5);
+                fixture.edge.close();
+
+                await(() -> !proxy.isAlive());
+                fixture.edge = fixture.start(fixture.control.port());
+            }
+        }
     }
 
     private void assertStoredEncrypted(EdgeCertificates.Certificate certificate) throws IOException {

@@ -114,7 +114,8 @@ public final class EdgeRole {
                 names = "--drain-seconds",
                 paramLabel = "N",
                 description =
-                        "Seconds that open connections may continue during a drain. Default: the cluster setting.")
+                        "Seconds that open connections may continue during a drain; at most 5 when the edge stops"
+ + " without a successor. Default: the cluster setting.")
         @Nullable
         Duration drainTime;
 

@@ -316,12 +316,11 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * Stops accepting and waits for open connections to finish. Those still open at the deadline are reset.
+     * Waits for open connections to finish, after {@link #stopListening}. Those still open at the deadline are reset.
      *
      * @return the number of connections reset
      */
     public int drain(Duration limit) throws InterruptedException {
-        stopListening();
         long deadline = System.nanoTime() + limit.toNanos();
         while (open.get() > 0 && System.nanoTime() - deadline < 0) {
             TimeUnit.MILLISECONDS.sleep(20);
@@ -335,8 +334,10 @@ public final class Relay implements AutoCloseable {
      * Steers new connections to a successor on the same ports, if there is one, while handshakes in progress finish
      * here. Then empties the accept queues and closes the listeners, so that no established connection is dropped (ADR
      * 31).
+     *
+     * @return the addresses of the closed listeners
      */
-    private void stopListening() throws InterruptedException {
+    public List<InetSocketAddress> stopListening() throws InterruptedException {
         synchronized (this) {
             draining = true;
             listening.forEach((endpoint, fd) -> {
@@ -357,7 +358,11 @@ public final class Relay implements AutoCloseable {
             log.error("an event loop did not close its listeners in time");
         }
         synchronized (this) {
+            List<InetSocketAddress> released = listening.keySet().stream()
+                    .map(endpoint -> new InetSocketAddress(addressOf(endpoint), endpoint.port()))
+                    .toList();
             listening.clear();
+            return released;
         }
     }
 

@@ -568,6 +568,7 @@ class RelayTest {
             successor.apply(Tables.revision(1).tcp("rt_a", port, b.port()));
             Thread drain = Thread.ofVirtual().start(() -> {
                 try {
+                    edge.relay.stopListening();
                     edge.relay.drain(Duration.ofSeconds(10));
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
