@@ -21,7 +21,8 @@ final class OtherListeners {
     /** With SO_REUSEADDR, only a listener conflicts with the bind. The probe does not listen, so it blocks no other process. */
     private static boolean serve(InetSocketAddress address) {
         boolean ipv4 = address.getAddress() instanceof Inet4Address;
-        try (SocketChannel probe = SocketChannel.open(ipv4 ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6)) {
+        try (SocketChannel probe =
+                SocketChannel.open(ipv4 ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6)) {
             probe.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address);
             return false;
         } catch (IOException e) {

@@ -139,7 +139,8 @@ class HttpLifecycleTest {
             try (RawHttp raw = new RawHttp(new Socket(IPV6, rawPort));
                     RawHttp webSocket = fixture.https(HOST)) {
                 assertThat(raw.get(HOST, "/").status()).isEqualTo(200);
-                webSocket.write("GET / HTTP/1.1\r\nHost: " + HOST + "\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n");
+                webSocket.write(
+                        "GET / HTTP/1.1\r\nHost: " + HOST + "\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n");
                 assertThat(webSocket.readHead().status()).isEqualTo(101);
 
                 assertThat(fixture.edge.drain()).hasSeconds(5);

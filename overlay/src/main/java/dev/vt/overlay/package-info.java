@@ -5,6 +5,7 @@
  * plan (NodeNetwork) ─► mesh       peers, endpoints, echo ─► wireguard: kernel or wireguard-go
  *                    ├► filter     isolation rules        ─► nftables, one table replaced atomically
  *                    ├► name       zone vt.internal       ─► UDP and TCP at S:1::53
+ *                    ├► host       routes and sysctls     ─► compared and restored
  *                    ├► lan        bridged networks       ─► bridge ports and macvlan
  *                    ├► segment    VM networks            ─► bridges and VXLAN
  *                    └► translate  NAT64                  ─► tayga

@@ -203,6 +203,9 @@ public record BootResources(
          */
         void open(String instanceId, WorkloadSpec.Network network);
 
+        /** Takes responsibility for the devices of a VM that is already running, if it has any. */
+        default void adopt(String instanceId, WorkloadSpec.Network network) {}
+
         /**
          * Creates a disabled device for a standby VM.
          *

@@ -136,6 +136,7 @@ final class BootLifecycle {
         log.info("instance adopted instance={} boot={} phase={}", id, boot.bootId(), known.phase());
         long bytes = driver().selfTest().hostBytes(known.workload().resources().memoryBytes());
         node.host().memory().reserveUnchecked(id, bytes);
+        node.host().network().adopt(id, known.workload().network());
         watch();
         if (!known.phase().isPaused()) {
             link.reopenNow(now());

@@ -39,12 +39,20 @@ final class FirewallCoexistence {
         List<String> bridges = network.segments().stream()
                 .map(segment -> Segments.bridge(nodeId, segment.networkId()))
                 .toList();
-        if (bridges.equals(applied)) {
-            return;
+        if (!bridges.equals(applied)) {
+            applied = bridges;
+            repair();
         }
-        applied = bridges;
+    }
+
+    /** Inspects the firewall, which other programs may have changed. Returns the variants of iptables whose rules were restored. */
+    List<String> repair() {
+        List<String> changed = List.of();
+        if (applied == null) {
+            return changed;
+        }
         try {
-            exemption.apply(bridges);
+            changed = exemption.apply(applied);
             report(HostFirewalls.conflicts(argv -> NetworkNamespace.OWN.run(argv, "")).stream()
                     .map(conflict -> conflict.cause() + "; fix: " + conflict.fix())
                     .collect(Collectors.joining("\n")));
@@ -52,11 +60,7 @@ final class FirewallCoexistence {
             report("the host's firewall could not be checked or changed and may drop instance traffic: "
                     + e.getMessage());
         }
-    }
-
-    /** Makes the next {@link #apply} inspect the firewall, which other programs may have changed. */
-    void forget() {
-        applied = null;
+        return changed;
     }
 
     private void report(String problem) {

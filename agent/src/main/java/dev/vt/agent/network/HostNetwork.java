@@ -3,7 +3,9 @@ package dev.vt.agent.network;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.agent.actor.Supervisor;
+import dev.vt.agent.network.NetworkRepairs.Part;
 import dev.vt.agent.plan.NodeConditions;
+import dev.vt.agent.sleep.SleepNetwork;
 import dev.vt.api.node.NodeNetwork;
 import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Json;
@@ -14,6 +16,8 @@ import dev.vt.overlay.filter.IptablesExemption;
 import dev.vt.overlay.filter.PacketFilter;
 import dev.vt.overlay.filter.TapGuard;
 import dev.vt.overlay.filter.Traffic;
+import dev.vt.overlay.host.HostSetting;
+import dev.vt.overlay.host.HostState;
 import dev.vt.overlay.lan.HostLinks;
 import dev.vt.overlay.lan.LanPorts;
 import dev.vt.overlay.mesh.Mesh;
@@ -41,20 +45,21 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Applies the plan's network configuration to this host: packet filter, translator, DNS and WireGuard mesh. {@link #apply} returns
- * once the filter is active, so no instance of the plan starts unfiltered. {@link #repair} runs on its own thread,
+ * once the filter is active, so no instance of the plan starts unfiltered. {@link RepairLoop}
  * retries failures and reverts outside changes. Closing leaves the configuration in place, because instances outlive
  * the agent.
  */
 public final class HostNetwork implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HostNetwork.class);
-    private static final long REPAIR_SECONDS = 30;
     private static final long REGION_ORDER_SECONDS = 1;
     private static final long ALIAS_WAIT_SECONDS = 2;
 
@@ -66,11 +71,15 @@ public final class HostNetwork implements AutoCloseable {
     private final TapGuard guard;
     private final Translator translator;
     private final Segments segments;
+    private final GuestLinks guests;
+    private final NetworkRepairs repairs;
     private final NodeDns dns = new NodeDns(this::alias);
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Condition closing = lock.newCondition();
     private @Nullable NodeNetwork wanted;
     private long revision;
+    private boolean translating;
+    private Optional<String> nodeAddress = Optional.empty();
     private @Nullable Uplink uplink;
     private volatile boolean isolated;
     private volatile Map<String, Long> drops = Map.of();
@@ -97,6 +106,8 @@ public final class HostNetwork implements AutoCloseable {
         FilterScope scope = FilterScope.of(nodeId);
         this.filter = new PacketFilter(NetworkNamespace.OWN, scope, addresses(servers));
         this.guard = new TapGuard(NetworkNamespace.OWN, scope);
+        this.guests = new GuestLinks(nodeId, guard, this::isIsolated);
+        this.repairs = new NetworkRepairs(conditions, Clock.systemUTC());
         this.firewall = new FirewallCoexistence(nodeId, conditions);
         this.keys = keys;
         this.translator = translator(nodeId, runDir);
@@ -140,15 +151,34 @@ public final class HostNetwork implements AutoCloseable {
                 : new UserspaceWireGuard(NetworkNamespace.OWN, device, runDir);
     }
 
-    /** @return the threads that were started */
-    public List<Thread> start(Supervisor supervisor) {
+    /** Enables forwarding and assigns the node's overlay address to the host. Call it before {@link #start}. */
+    public void prepareHost(Optional<String> address) {
+        nodeAddress = address;
+        try {
+            restoreRouting();
+        } catch (CommandException e) {
+            log.warn("could not enable forwarding or set the node address", e);
+        }
+    }
+
+    public GuestLinks guests() {
+        return guests;
+    }
+
+    /** Returns how often each part of the configuration was restored after an outside change. */
+    public Map<String, Long> repairCounts() {
+        return repairs.counts();
+    }
+
+    /** @return the threads that were started, which the caller interrupts after {@link #close} */
+    public List<Thread> start(Supervisor supervisor, SleepNetwork sleeping) {
         readLinks();
         List<Thread> threads = new ArrayList<>();
         mesh.ifPresent(own -> threads.add(supervisor.start(
                 "mesh", own::run, () -> conditions.set("agent_internal", "the overlay mesh reconciler failed"))));
         threads.add(supervisor.start(
                 "network-repair",
-                this::repair,
+                () -> RepairLoop.run(this, sleeping),
                 () -> conditions.set("agent_internal", "the network repair task failed")));
         threads.add(supervisor.start(
                 "region-order",
@@ -222,27 +252,73 @@ public final class HostNetwork implements AutoCloseable {
         }
     }
 
-    /** Reapplies the configuration every 30 s until closed. */
-    private void repair() throws InterruptedException {
+    /** Restores what other programs have changed, the filters first. */
+    void repair(SleepNetwork sleeping) throws InterruptedException {
+        withPlan(network -> {
+            if (repairs.attempt(Part.PACKET_FILTER, () -> restoreFilter(network))) {
+                repairs.attempt(Part.IPTABLES, firewall::repair);
+            }
+            repairs.attempt(Part.VM_NETWORKS, () -> {
+                segments.forget();
+                return segments.apply(network.segments(), network.address());
+            });
+            guests.repair(repairs);
+            repairs.attempt(Part.TRANSLATOR, () -> restoreTranslator(network));
+            repairs.attempt(Part.ROUTING, this::restoreRouting);
+            repairs.attempt(Part.SLEEP_ROUTES, sleeping::repair);
+        });
+    }
+
+    private List<String> restoreFilter(NodeNetwork network) {
+        if (filter.isLoaded()) {
+            return List.of();
+        }
+        filter.forget();
+        try {
+            filter.apply(network, uplink == null ? detectUplink(network) : uplink, revision);
+        } catch (CommandException e) {
+            isolated = false;
+            throw e;
+        }
+        isolated = true;
+        return List.of("table inet");
+    }
+
+    private List<String> restoreTranslator(NodeNetwork network) throws IOException {
+        if (!translating || translator.isRunning()) {
+            return List.of();
+        }
+        translating = translate(network);
+        return translating ? List.of("tayga") : List.of();
+    }
+
+    private List<String> restoreRouting() {
+        // Before the snapshot, because the mesh has its own thread.
+        List<HostSetting> ofMesh = mesh.map(Mesh::hostSettings).orElse(List.of());
+        HostState host = HostState.read(NetworkNamespace.OWN);
+        List<HostSetting> settings = new ArrayList<>(NodeRouting.forwarding(host));
+        nodeAddress.map(HostSetting.Address::loopback).ifPresent(settings::add);
+        Stream.of(dns.hostSettings(), ofMesh, translator.hostSettings(), segments.hostSettings())
+                .forEach(settings::addAll);
+        return host.restore(settings);
+    }
+
+    /** Retries what has failed, follows changes of the uplink, and reads the counters. */
+    void refresh() throws InterruptedException {
+        withPlan(network -> {
+            dns.forget();
+            readLinks();
+            detectUplink(network);
+            enforce(network, revision);
+            count(network);
+        });
+    }
+
+    private void withPlan(Consumer<NodeNetwork> action) throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            while (!closed) {
-                closing.await(REPAIR_SECONDS, TimeUnit.SECONDS);
-                NodeNetwork network = wanted;
-                if (!closed && network != null) {
-                    if (!filter.isLoaded()) {
-                        log.warn("packet filter is missing or was replaced, reloading it revision={}", revision);
-                        filter.forget();
-                    }
-                    segments.forget();
-                    firewall.forget();
-                    translator.forget();
-                    dns.forget();
-                    readLinks();
-                    detectUplink(network);
-                    enforce(network, revision);
-                    count(network);
-                }
+            if (!closed && wanted != null) {
+                action.accept(wanted);
             }
         } finally {
             lock.unlock();
@@ -261,7 +337,7 @@ public final class HostNetwork implements AutoCloseable {
             log.error("packet filter could not be loaded revision={}", cursor, e);
             conditions.set("isolation_failed", "the packet filter could not be loaded");
         }
-        boolean translating = translate(network);
+        translating = translate(network);
         try {
             dns.apply(network, current, translating);
             conditions.clear("names_failed");

@@ -4,6 +4,8 @@ import dev.vt.api.node.NodeNetwork;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
+import dev.vt.overlay.host.HostSetting;
+import dev.vt.overlay.host.HostState;
 import dev.vt.overlay.name.NameServer;
 import dev.vt.overlay.name.Resolver;
 import dev.vt.overlay.name.Upstreams;
@@ -86,14 +88,17 @@ final class NodeDns implements AutoCloseable {
 
     private void listen(String address, boolean dualStack) throws IOException {
         if (!servers.containsKey(address)) {
-            if (address.equals(Ipv4Addresses.GATEWAY)) {
-                // The scope prevents the host from choosing it as the source of its own packets.
-                NetworkNamespace.OWN.run("ip", "addr", "replace", address + "/32", "dev", "lo", "scope", "host");
-            } else {
-                NetworkNamespace.OWN.run("ip", "addr", "replace", address + "/128", "dev", "lo", "nodad");
-            }
+            HostState.apply(NetworkNamespace.OWN, List.of(HostSetting.Address.loopback(address)));
             servers.put(address, NameServer.open(InetAddress.ofLiteral(address), PORT, resolver(), dualStack));
         }
+    }
+
+    /** Returns the addresses on which the resolver listens. */
+    List<HostSetting.Address> hostSettings() {
+        return servers.keySet().stream()
+                .sorted()
+                .map(HostSetting.Address::loopback)
+                .toList();
     }
 
     /** Removes the resolvers' addresses from the host. */

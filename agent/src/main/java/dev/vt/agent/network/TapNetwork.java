@@ -1,15 +1,15 @@
 package dev.vt.agent.network;
 
 import dev.vt.agent.boot.BootException;
-import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.boot.TapNames;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.Json;
-import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.filter.FilterScope;
 import dev.vt.overlay.filter.TapGuard;
+import dev.vt.overlay.host.HostSetting;
+import dev.vt.overlay.host.HostState;
 import dev.vt.overlay.lan.LanPorts;
 import dev.vt.overlay.segment.Segments;
 import dev.vt.runtime.VmDriver.NetworkDevice;
@@ -17,14 +17,14 @@ import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import dev.vt.runtime.host.NetworkNamespace;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
@@ -40,22 +40,19 @@ import org.slf4j.LoggerFactory;
  * Creates and removes the tap devices of VMs and the host ends of the veth pairs of containers, using {@code ip}. Both
  * are called taps here, because they are filtered and routed alike. Each has this node's id in its alias, which
  * distinguishes leftovers of a crashed agent from unrelated devices. Thread-safe, but calls for one instance must not
- * overlap.
+ * overlap. A running agent uses it through {@link GuestLinks}.
  */
-public final class TapNetwork implements BootResources.Network {
+public final class TapNetwork {
     private static final Logger log = LoggerFactory.getLogger(TapNetwork.class);
-    private static final String GATEWAY = "fe80::1";
 
     private static final int MAX_JOINED = 3;
     private static final String MACVLAN = "m";
     private static final Path NETWORK_DEVICES = Path.of("/sys/class/net");
     private static final Pattern FAILED_LINE = Pattern.compile("Command failed [^:]*:(\\d+)");
-    private static final Path SYSCTL = Path.of("/proc/sys/net/ipv6/conf");
-    private static final Path IPV4_SYSCTL = Path.of("/proc/sys/net/ipv4");
 
     private final String nodeId;
     private final String alias;
-    private final String group;
+    private final int group;
     private final TapGuard guard;
     private final LanPorts lans;
     private final BooleanSupplier isolated;
@@ -64,11 +61,15 @@ public final class TapNetwork implements BootResources.Network {
 
     /** @param isolated returns whether the packet filter is active; no tap is created without it */
     public TapNetwork(String nodeId, BooleanSupplier isolated) {
+        this(nodeId, new TapGuard(NetworkNamespace.OWN, FilterScope.of(nodeId)), isolated);
+    }
+
+    TapNetwork(String nodeId, TapGuard guard, BooleanSupplier isolated) {
         this.nodeId = nodeId;
         this.alias = "vt " + nodeId;
         FilterScope scope = FilterScope.of(nodeId);
-        this.group = Integer.toString(scope.group());
-        this.guard = new TapGuard(NetworkNamespace.OWN, scope);
+        this.group = scope.group();
+        this.guard = guard;
         this.lans = new LanPorts(NetworkNamespace.OWN, nodeId, guard);
         this.isolated = isolated;
     }
@@ -97,24 +98,6 @@ public final class TapNetwork implements BootResources.Network {
         return "vp" + TapNames.tapName(id).substring(2);
     }
 
-    /** Enables forwarding and assigns the node's overlay address to the host. */
-    public void prepareHost(Optional<String> nodeAddress) {
-        try {
-            keepRouterAdvertisements();
-            Files.writeString(SYSCTL.resolve("all/forwarding"), "1");
-            Files.writeString(IPV4_SYSCTL.resolve("ip_forward"), "1");
-        } catch (IOException e) {
-            log.warn("could not enable forwarding", e);
-        }
-        nodeAddress.ifPresent(address -> {
-            try {
-                HostCommand.run(List.of("ip", "-6", "addr", "replace", address + "/128", "dev", "lo", "nodad"));
-            } catch (CommandException e) {
-                log.warn("node address could not be set address={}", address, e);
-            }
-        });
-    }
-
     /** Removes the node's overlay address from the host, if it is set. */
     public void releaseHost(String address) {
         if (!address.isEmpty()) {
@@ -126,24 +109,7 @@ public final class TapNetwork implements BootResources.Network {
         }
     }
 
-    /**
-     * With forwarding enabled, Linux ignores router advertisements unless {@code accept_ra} is 2. The host's uplinks
-     * may depend on them.
-     */
-    private static void keepRouterAdvertisements() throws IOException {
-        try (Stream<Path> devices = Files.list(SYSCTL)) {
-            for (Path device : devices.toList()) {
-                Path accept = device.resolve("accept_ra");
-                if (Files.exists(accept) && Files.readString(accept).strip().equals("1")) {
-                    Files.writeString(accept, "2");
-                }
-            }
-        }
-    }
-
-    @Override
-    public List<VmSpec.Nic> attach(
-            String instanceId, WorkloadSpec.Network network, NetworkDevice kind, OptionalInt owner) {
+    List<VmSpec.Nic> attach(String instanceId, WorkloadSpec.Network network, NetworkDevice kind, OptionalInt owner) {
         if (owner.isEmpty()) {
             return List.of();
         }
@@ -166,11 +132,6 @@ public final class TapNetwork implements BootResources.Network {
         return nics;
     }
 
-    @Override
-    public void open(String instanceId, WorkloadSpec.Network network) {
-        open(TapNames.tapName(instanceId), instanceId, network, List.of());
-    }
-
     /** Creates a device, leaves it down and labels it as this node's. */
     private void make(String tap, String made) {
         steps(List.of(
@@ -181,17 +142,15 @@ public final class TapNetwork implements BootResources.Network {
                                 + "\" addrgenmode none"),
                 new Step("group", "link set dev " + tap + " group " + group)));
         try {
-            Files.writeString(SYSCTL.resolve(tap).resolve("accept_ra"), "0");
-            // A guest sees the whole IPv4 range as its link, which every operating system can configure.
-            Files.writeString(IPV4_SYSCTL.resolve("conf/" + tap + "/proxy_arp"), "1");
-            Files.writeString(IPV4_SYSCTL.resolve("neigh/" + tap + "/proxy_delay"), "0");
-        } catch (IOException e) {
+            HostState.apply(NetworkNamespace.OWN, NodeRouting.tapSysctls(tap));
+        } catch (CommandException e) {
             throw new BootException("network_setup_failed", "tap", e);
         }
     }
 
     /** Installs the anti-spoofing rules for a device that is down, then brings it up and routes to it. */
-    private void open(String tap, String instanceId, WorkloadSpec.Network network, List<Step> before) {
+    void open(String instanceId, WorkloadSpec.Network network) {
+        String tap = TapNames.tapName(instanceId);
         String mac = TapNames.mac(instanceId);
         String address = network.address();
         guarded().add(tap);
@@ -200,29 +159,112 @@ public final class TapNetwork implements BootResources.Network {
         } catch (CommandException e) {
             throw new BootException("network_setup_failed", "guard", e);
         }
-        List<Step> steps = new ArrayList<>(before);
+        List<Step> steps = new ArrayList<>();
         steps.add(new Step("link", "link set dev " + tap + " mtu " + network.mtu() + " up"));
-        steps.add(new Step("address", "addr replace " + GATEWAY + "/64 dev " + tap + " nodad"));
-        steps.addAll(routes(tap, address, mac));
-        Ipv4Addresses.ofGuest(Ipv6Prefix.parse(address)).ifPresent(ipv4 -> {
-            steps.add(new Step(
-                    "address",
-                    "addr replace " + Ipv4Addresses.GATEWAY + "/" + Ipv4Addresses.PREFIX_LENGTH + " dev " + tap
-                            + " scope link noprefixroute"));
-            steps.addAll(routes(tap, ipv4, mac));
-        });
+        NodeRouting.toGuest(instanceId, address).forEach(setting -> steps.add(Step.of(setting)));
         steps(steps);
     }
 
-    private static List<Step> routes(String tap, String address, String mac) {
-        return List.of(
-                new Step("route", "route replace " + address + " dev " + tap),
-                new Step(
-                        "neighbour", "neigh replace " + address + " lladdr " + mac + " dev " + tap + " nud permanent"));
+    /** Records the anti-spoofing rules of a running guest, so that they can be restored. Returns false if it has no tap. */
+    boolean adopt(String instanceId, WorkloadSpec.Network network) {
+        String first = TapNames.tapName(instanceId);
+        if (!NetworkNamespace.OWN.hasDevice(first)) {
+            return false;
+        }
+        taps(instanceId).filter(NetworkNamespace.OWN::hasDevice).forEach(guarded()::add);
+        guard.adopting().guard(first, TapNames.mac(instanceId), network.address());
+        joinedTaps(instanceId, network).forEach((tap, joined) -> {
+            if (joined.lan() instanceof WorkloadSpec.Lan lan) {
+                lans.adopt(port(tap, joined, lan), subnet(network));
+            } else {
+                guardSegmentPort(guard.adopting(), tap, joined);
+            }
+        });
+        if (!HostState.isSet(NetworkNamespace.OWN, NodeRouting.proxyArp(first))) {
+            upgrade(instanceId, network);
+        }
+        return true;
     }
 
-    @Override
-    public List<VmSpec.Nic> standBy(String standbyId, OptionalInt owner) {
+    /** Adds what the tap of an earlier release lacks, which would otherwise be reported as an outside change. */
+    private void upgrade(String instanceId, WorkloadSpec.Network network) {
+        List<HostSetting> settings = new ArrayList<>(NodeRouting.tapSysctls(TapNames.tapName(instanceId)));
+        settings.addAll(NodeRouting.toGuest(instanceId, network.address()));
+        try {
+            HostState.apply(NetworkNamespace.OWN, settings);
+        } catch (CommandException e) {
+            log.warn("could not update the tap of an earlier release instance={}", instanceId, e);
+        }
+    }
+
+    private static Map<String, WorkloadSpec.Joined> joinedTaps(String instanceId, WorkloadSpec.Network network) {
+        Map<String, WorkloadSpec.Joined> taps = new TreeMap<>();
+        network.joined().forEach(joined -> taps.put(joinedTap(instanceId, taps.size() + 1), joined));
+        return taps;
+    }
+
+    /** Returns the state in which {@link #attach} and {@link #open} have left the devices of these guests. */
+    List<HostSetting> hostSettings(Map<String, WorkloadSpec.Network> guests, HostState host) {
+        List<HostSetting> settings = new ArrayList<>(lans.hostSettings(host));
+        guests.forEach((instanceId, network) -> {
+            String first = TapNames.tapName(instanceId);
+            settings.addAll(NodeRouting.tapSysctls(first));
+            settings.add(new HostSetting.Group(first, group));
+            joinedTaps(instanceId, network).forEach((tap, joined) -> {
+                if (joined.lan() == null) {
+                    settings.add(new HostSetting.Port(tap, Segments.bridge(nodeId, joined.networkId())));
+                }
+                if (joined.lan() == null || isConnected(tap, host)) {
+                    settings.addAll(List.of(new HostSetting.Up(tap), new HostSetting.Up(macvlan(tap))));
+                }
+            });
+            settings.add(new HostSetting.Up(first));
+            settings.addAll(NodeRouting.toGuest(instanceId, network.address()));
+        });
+        return settings;
+    }
+
+    /**
+     * Connects taps to their LANs again after the host's bridge or interface was recreated.
+     *
+     * @return descriptions of the restored ports
+     * @throws CommandException if one fails; the others are still connected
+     */
+    List<String> reconnect(Map<String, WorkloadSpec.Network> guests, HostState host) {
+        List<String> restored = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        guests.forEach((instanceId, network) -> joinedTaps(instanceId, network).forEach((tap, joined) -> {
+            if (joined.lan() instanceof WorkloadSpec.Lan lan && host.hasDevice(tap) && !isConnected(tap, host)) {
+                guarded().add(macvlan(tap));
+                try {
+                    // Without a bridge, the guest's frames would reach the host itself.
+                    NetworkNamespace.OWN.run("ip", "link", "set", "dev", tap, "down");
+                    lans.connect(port(tap, joined, lan), subnet(network));
+                    restored.add("port " + tap + " of " + lan.bridge());
+                } catch (LanPorts.LanUnavailableException | CommandException e) {
+                    failures.add("could not connect " + instanceId + " to its LAN: " + e.getMessage());
+                }
+            }
+        }));
+        if (!failures.isEmpty()) {
+            throw new CommandException(failures.getFirst());
+        }
+        return restored;
+    }
+
+    private static boolean isConnected(String tap, HostState host) {
+        return host.isBridgePort(tap) || host.hasDevice(macvlan(tap));
+    }
+
+    /** Returns this node's taps that pass traffic. */
+    List<String> enabledTaps(HostState host) {
+        return host.devices(alias).stream()
+                .filter(device ->
+                        host.has(new HostSetting.Group(device, group)) && host.has(new HostSetting.Up(device)))
+                .toList();
+    }
+
+    List<VmSpec.Nic> standBy(String standbyId, OptionalInt owner) {
         if (owner.isEmpty()) {
             return List.of();
         }
@@ -233,18 +275,15 @@ public final class TapNetwork implements BootResources.Network {
     }
 
     /** Renames the standby VM's tap. The VMM holds it open, so the name does not matter to it. */
-    @Override
-    public List<VmSpec.Nic> takeOver(String standbyId, String instanceId, WorkloadSpec.Network network) {
+    List<VmSpec.Nic> takeOver(String standbyId, String instanceId, WorkloadSpec.Network network) {
         if (!isolated.getAsBoolean()) {
             throw new BootException("network_setup_failed", "filter", null);
         }
         String tap = TapNames.tapName(instanceId);
         detach(instanceId);
-        open(
-                tap,
-                instanceId,
-                network,
-                List.of(new Step("tap", "link set dev " + TapNames.tapName(standbyId) + " name " + tap)));
+        // Older kernels attach a chain only to a device that already has its name.
+        steps(List.of(new Step("tap", "link set dev " + TapNames.tapName(standbyId) + " name " + tap)));
+        open(instanceId, network);
         return List.of(new VmSpec.Nic(tap, TapNames.mac(instanceId), network.mtu()));
     }
 
@@ -258,12 +297,11 @@ public final class TapNetwork implements BootResources.Network {
                 new Step("tap", "link set dev " + tap + " alias \"" + alias + "\" addrgenmode none group " + group)));
         guarded().add(tap);
         if (joined.lan() instanceof WorkloadSpec.Lan lan) {
-            connect(new LanPorts.Port(tap, macvlan(tap), joined.mac(), joined.mtu(), lan), network);
+            connect(port(tap, joined, lan), network);
             return new VmSpec.Nic(tap, joined.mac(), joined.mtu());
         }
         try {
-            guard.guard(
-                    tap, joined.mac(), address(joined.ipv6()), joined.ipv4() == null ? null : address(joined.ipv4()));
+            guardSegmentPort(guard, tap, joined);
         } catch (CommandException e) {
             throw new BootException("network_setup_failed", "guard", e);
         }
@@ -274,10 +312,22 @@ public final class TapNetwork implements BootResources.Network {
         return new VmSpec.Nic(tap, joined.mac(), joined.mtu());
     }
 
+    private static void guardSegmentPort(TapGuard guard, String tap, WorkloadSpec.Joined joined) {
+        guard.guard(tap, joined.mac(), address(joined.ipv6()), joined.ipv4() == null ? null : address(joined.ipv4()));
+    }
+
+    private static LanPorts.Port port(String tap, WorkloadSpec.Joined joined, WorkloadSpec.Lan lan) {
+        return new LanPorts.Port(tap, macvlan(tap), joined.mac(), joined.mtu(), lan);
+    }
+
+    private static Subnet subnet(WorkloadSpec.Network network) {
+        return Subnet.of(Ipv6Prefix.parse(network.address()));
+    }
+
     private void connect(LanPorts.Port port, WorkloadSpec.Network network) {
         guarded().add(port.macvlan());
         try {
-            lans.connect(port, Subnet.of(Ipv6Prefix.parse(network.address())));
+            lans.connect(port, subnet(network));
             log.info(
                     "tap connected to a LAN tap={} bridge={} vlan={}",
                     port.tap(),
@@ -295,8 +345,7 @@ public final class TapNetwork implements BootResources.Network {
         return withLength.substring(0, withLength.indexOf('/'));
     }
 
-    @Override
-    public void detach(String instanceId) {
+    void detach(String instanceId) {
         taps(instanceId).forEach(this::remove);
     }
 
@@ -306,7 +355,7 @@ public final class TapNetwork implements BootResources.Network {
         for (String tap : ownTaps()) {
             if (wanted.contains(tap)) {
                 // Older agents created taps without a group.
-                runIfExists(tap, List.of("ip", "link", "set", "dev", tap, "group", group));
+                runIfExists(tap, List.of("ip", "link", "set", "dev", tap, "group", Integer.toString(group)));
             } else {
                 log.info("leftover tap removed tap={}", tap);
                 remove(tap);
@@ -366,7 +415,17 @@ public final class TapNetwork implements BootResources.Network {
      *
      * @param name the detail code to report if it fails
      */
-    private record Step(String name, String command) {}
+    private record Step(String name, String command) {
+        static Step of(HostSetting.Ip setting) {
+            String name = switch (setting) {
+                case HostSetting.Address _ -> "address";
+                case HostSetting.Route _, HostSetting.RoutingRule _ -> "route";
+                case HostSetting.Neighbour _ -> "neighbour";
+                case HostSetting.Up _, HostSetting.Group _, HostSetting.Port _ -> "link";
+            };
+            return new Step(name, setting.command());
+        }
+    }
 
     /** Runs the steps in one {@code ip} process, which stops at the first failure and prints its line number. */
     private static void steps(List<Step> steps) {

@@ -32,9 +32,9 @@ import dev.vt.agent.log.LogReader;
 import dev.vt.agent.log.LogStore;
 import dev.vt.agent.logforward.LogForwarders;
 import dev.vt.agent.membership.NodeMembership;
+import dev.vt.agent.network.GuestLinks;
 import dev.vt.agent.network.HostNetwork;
 import dev.vt.agent.network.OverlayKeys;
-import dev.vt.agent.network.TapNetwork;
 import dev.vt.agent.plan.NodeConditions;
 import dev.vt.agent.plan.PlanApplier;
 import dev.vt.agent.pool.DiskConverter;
@@ -120,7 +120,7 @@ public final class Agent implements AutoCloseable {
     private final LogStore logs;
     private final LogForwarders logForwarders;
     private final Optional<HostNetwork> hostNetwork;
-    private final TapNetwork network;
+    private final GuestLinks network;
     private final ScratchDisks scratch;
     private final NodeServices.Sleep sleep;
     private final SecretVersions secrets;
@@ -185,9 +185,7 @@ public final class Agent implements AutoCloseable {
                         this::planCursor,
                         conditions))
                 : Optional.empty();
-        this.network = new TapNetwork(
-                identity.nodeId(),
-                () -> hostNetwork.map(HostNetwork::isIsolated).orElse(false));
+        this.network = hostNetwork.map(HostNetwork::guests).orElseGet(() -> GuestLinks.disabled(identity.nodeId()));
         this.scratch = new ScratchDisks(
                 options.dataDir().resolve("scratch"),
                 options.runDir().resolve("secrets").resolve(ScratchDisks.IN_MEMORY));
@@ -305,10 +303,10 @@ public final class Agent implements AutoCloseable {
 
     /** Adopts running VMs, applies the saved plan, then connects to the servers. */
     public void start() throws IOException {
-        if (options.hasNetwork()) {
-            network.prepareHost(Optional.of(identity.overlayIpv6()).filter(address -> !address.isEmpty()));
-        }
-        hostNetwork.ifPresent(own -> threads.addAll(own.start(supervisor)));
+        hostNetwork.ifPresent(own -> {
+            own.prepareHost(Optional.of(identity.overlayIpv6()).filter(address -> !address.isEmpty()));
+            threads.addAll(own.start(supervisor, sleep.network()));
+        });
         // Early, so that the witnesses extend the lease while the rest of the agent starts.
         threads.addAll(leases.start(
                 supervisor,

@@ -16,6 +16,10 @@ public final class AgentFamilies {
             add(gauge("vt_agent_servers_connected", "Servers to which the agent is connected"));
     static final Metric CONDITIONS =
             add(gauge("vt_agent_conditions", "1 for each active problem of the node; see vt nodes describe", "code"));
+    static final Metric NETWORK_REPAIRS = add(counter(
+            "vt_agent_network_repairs_total",
+            "Repairs of host network configuration that another program changed",
+            "part"));
     static final Metric WORKLOADS = add(gauge(
             "vt_agent_workloads", "Instances (kind instance) and standalone VMs (kind vm) by phase", "kind", "state"));
     static final Metric GUEST_MEMORY = add(gauge(

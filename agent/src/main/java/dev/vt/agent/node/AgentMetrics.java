@@ -26,6 +26,9 @@ final class AgentMetrics {
         out.add(AgentFamilies.BUILD_INFO, 1, AgentVersion.TEXT);
         out.add(AgentFamilies.SERVERS_CONNECTED, connectedServers);
         node.problems().keySet().forEach(code -> out.add(AgentFamilies.CONDITIONS, 1, code));
+        node.hostNetwork()
+                .ifPresent(network -> network.repairCounts()
+                        .forEach((part, count) -> out.add(AgentFamilies.NETWORK_REPAIRS, count, part)));
         List<Instances.View> instances = node.instances().views();
         List<Instances.View> vms = node.vms().views();
         addPhases("instance", instances);

@@ -8,11 +8,15 @@ import dev.vt.os.Poller;
 import dev.vt.os.TapDevice;
 import dev.vt.overlay.filter.FilterScope;
 import dev.vt.overlay.filter.Traffic;
+import dev.vt.overlay.host.HostSetting;
+import dev.vt.overlay.host.HostState;
 import dev.vt.runtime.host.HostCommand;
+import dev.vt.runtime.host.NetworkNamespace;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,19 +70,23 @@ public final class HoldingTap implements SleepNetwork {
         Gate gate = new Gate(network, ports.computeIfAbsent(instance.instanceId(), GuestPort::new), onConnection);
         byAddress.put(InetAddress.ofLiteral(network.address()), gate);
         start();
-        ip("route replace " + route(network) + " mtu " + network.mtu());
+        ip(route(network).command());
         holding.put(instance.instanceId(), gate);
     }
 
     @Override
     public void release(String instanceId) {
-        Gate gate = holding.remove(instanceId);
+        Gate gate;
+        // A repair in progress would otherwise restore the route.
+        synchronized (this) {
+            gate = holding.remove(instanceId);
+        }
         if (gate == null) {
             return;
         }
         gate.open();
         try {
-            ip("route del " + route(gate.network));
+            ip("route del " + gate.network.address() + " dev " + name);
         } catch (IOException e) {
             log.warn("traffic still passes through the agent instance={}", instanceId, e);
         }
@@ -95,8 +103,19 @@ public final class HoldingTap implements SleepNetwork {
     }
 
     /** The metric is lower than that of the route to the instance's own device. */
-    private String route(WorkloadSpec.Network network) {
-        return network.address() + " dev " + name + " metric 1";
+    private HostSetting.Route route(WorkloadSpec.Network network) {
+        return new HostSetting.Route(name, network.address(), 0, "", "metric 1 mtu " + network.mtu());
+    }
+
+    @Override
+    public synchronized List<String> repair() {
+        if (reader == null) {
+            return List.of();
+        }
+        List<HostSetting> settings =
+                new ArrayList<>(List.of(new HostSetting.Group(name, group), new HostSetting.Up(name)));
+        holding.values().forEach(gate -> settings.add(route(gate.network)));
+        return HostState.read(NetworkNamespace.OWN).restore(settings);
     }
 
     private static void ip(String commands) throws IOException {

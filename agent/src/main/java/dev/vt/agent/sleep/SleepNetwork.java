@@ -3,6 +3,7 @@ package dev.vt.agent.sleep;
 import dev.vt.api.node.SleepStatus;
 import dev.vt.api.node.WorkloadSpec;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Observes and holds the connections to instances that may sleep. Thread-safe, but calls for one instance must not overlap. */
@@ -49,6 +50,11 @@ public interface SleepNetwork extends AutoCloseable {
 
     /** Like {@link #release}, and stops observing the instance. */
     void forget(String instanceId);
+
+    /** Restores the routes of holds that another program has deleted, and returns their descriptions. */
+    default List<String> repair() {
+        return List.of();
+    }
 
     @Override
     void close();

@@ -113,9 +113,8 @@ public final class EdgeRole {
         @Option(
                 names = "--drain-seconds",
                 paramLabel = "N",
-                description =
-                        "Seconds that open connections may continue during a drain; at most 5 when the edge stops"
- + " without a successor. Default: the cluster setting.")
+                description = "Seconds that open connections may continue during a drain; at most 5 when the edge stops"
+                        + " without a successor. Default: the cluster setting.")
         @Nullable
         Duration drainTime;
 

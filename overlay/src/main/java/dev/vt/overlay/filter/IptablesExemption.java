@@ -37,12 +37,14 @@ public final class IptablesExemption {
     }
 
     /**
-     * Adds the rules where they are missing or differ. Call only while the node's table is loaded.
+     * Adds the rules where they are missing, differ or no longer come first. Call only while the node's table is loaded.
      *
      * @param bridges the bridges of the node's VM networks; Docker makes bridged frames pass iptables too
+     * @return the variants of iptables whose rules were changed
      * @throws CommandException if the rules cannot be read or changed
      */
-    public void apply(List<String> bridges) {
+    public List<String> apply(List<String> bridges) {
+        List<String> changed = new ArrayList<>();
         for (String program : programs()) {
             String listing = namespace.run(program, "-w", "5", "-S");
             List<String> present = listing.lines().toList();
@@ -55,8 +57,10 @@ public final class IptablesExemption {
             if (!changes.isEmpty()) {
                 restore(program, changes);
                 log.info("exempted the node's interfaces from the host's firewall program={}", program);
+                changed.add(program);
             }
         }
+        return changed;
     }
 
     /** Removes the node's rules and chains, if there are any. */
@@ -87,10 +91,22 @@ public final class IptablesExemption {
             changes.add(":" + chain(hook) + " - [0:0]"); // creates or empties the chain
             changes.addAll(wanted);
         }
-        if (!present.contains("-A " + jump(hook))) {
+        if (!jumpsFirst(hook, present)) {
+            present.stream().filter(("-A " + jump(hook))::equals).forEach(_ -> changes.add("-D " + jump(hook)));
             changes.add("-I " + jump(hook));
         }
         return changes;
+    }
+
+    /**
+     * Tailscale, for example, inserts a rule at the top that drops the guests' IPv4 range. Only the jumps of other nodes on this host
+     * may come earlier, or their agents would compete for the first place.
+     */
+    private boolean jumpsFirst(Hook hook, List<String> present) {
+        return present.stream()
+                .filter(line -> line.startsWith("-A " + hook + " "))
+                .takeWhile(line -> line.startsWith("-A " + hook + " -j vt_"))
+                .anyMatch(("-A " + jump(hook))::equals);
     }
 
     /** Written as {@code iptables -S} prints them, so that the rules can be compared as text. */

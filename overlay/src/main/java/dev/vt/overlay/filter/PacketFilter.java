@@ -14,7 +14,9 @@ import dev.vt.runtime.host.NetworkNamespace;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PacketFilter {
     private static final Logger log = LoggerFactory.getLogger(PacketFilter.class);
+    private static final String ALIAS_MAP = "map " + NatRules.ALIASES;
 
     private final NetworkNamespace namespace;
     private final FilterScope scope;
@@ -34,9 +37,11 @@ public final class PacketFilter {
     private @Nullable NodeNetwork loaded;
     private Uplink loadedUplink = Uplink.BOTH;
     private @Nullable Aliases aliases;
-    private long loadedRevision;
+    private @Nullable TableListing listing;
+    /** The totals of earlier tables, by counter. */
     private Map<String, Long> before = Map.of();
-    private Map<String, Long> metered = Map.of();
+    /** The totals at the last reading, which survive the deletion of the table. */
+    private Map<String, Long> totals = Map.of();
 
     /** @param servers see {@link FilterTable#text} */
     public PacketFilter(NetworkNamespace namespace, FilterScope scope, List<String> servers) {
@@ -52,15 +57,16 @@ public final class PacketFilter {
      */
     public void apply(NodeNetwork network, Uplink uplink, long revision) {
         if (!network.equals(loaded) || !uplink.equals(loadedUplink)) {
-            keepCounts();
+            readLastCounts();
             Ipv4Addresses members = Ipv4Addresses.of(network);
             aliases().retainGuests(guest -> members.member(guest).isPresent());
             namespace.run(
                     List.of("nft", "-f", "-"),
                     FilterTable.text(scope, network, servers, uplink, aliases().all(), revision));
+            before = totals;
+            listing = list().withoutElements(ALIAS_MAP);
             loaded = network;
             loadedUplink = uplink;
-            loadedRevision = revision;
         }
     }
 
@@ -111,16 +117,22 @@ public final class PacketFilter {
         return Ipv6Prefix.parse(text.asText());
     }
 
-    /** Returns whether the last loaded table is still active. Another program may have flushed it. */
+    /**
+     * Returns whether the last loaded table is active and unchanged. Another program may have deleted, emptied or edited it.
+     *
+     * @throws dev.vt.runtime.host.HostCommand.CommandException if the table cannot be listed
+     */
     public boolean isLoaded() {
-        try {
-            return namespace
-                    .run("nft", "--terse", "list", "table", "inet", scope.table())
-                    .contains("comment \"revision " + loadedRevision + "\"");
-        } catch (HostCommand.CommandException absent) {
-            log.debug("packet filter table not found", absent);
-            return false;
-        }
+        TableListing actual = list();
+        // The first check covers a flush between the load and its listing.
+        return actual.hasRules("forward")
+                && actual.withoutElements(ALIAS_MAP).equals(listing)
+                && actual.elements().getOrDefault(ALIAS_MAP, Set.of()).size()
+                        == aliases().all().size();
+    }
+
+    private TableListing list() {
+        return TableListing.read(namespace, "inet " + scope.table());
     }
 
     /** Makes the next {@link #apply} load the table unconditionally. */
@@ -135,11 +147,10 @@ public final class PacketFilter {
     }
 
     /** Saves the counters, because a new table starts from zero. */
-    private void keepCounts() {
-        if (loaded != null) {
+    private void readLastCounts() {
+        if (listing != null) {
             try {
-                before = drops();
-                metered = meters();
+                readCounts();
             } catch (HostCommand.CommandException e) {
                 log.debug("could not read the counters of the previous table", e);
             }
@@ -152,12 +163,7 @@ public final class PacketFilter {
      * @throws dev.vt.runtime.host.HostCommand.CommandException if there is no table
      */
     public Map<String, Long> drops() {
-        Map<String, Long> out = new TreeMap<>(before);
-        counters()
-                .filter(counter -> !TrafficCounters.isMeter(counter.path("name").asText()))
-                .forEach(counter -> out.merge(
-                        counter.path("name").asText(), counter.path("packets").asLong(), Long::sum));
-        return out;
+        return counts(name -> !TrafficCounters.isMeter(name));
     }
 
     /**
@@ -166,19 +172,27 @@ public final class PacketFilter {
      * @throws dev.vt.runtime.host.HostCommand.CommandException if there is no table
      */
     public Map<String, Traffic> traffic() {
-        return TrafficCounters.of(meters());
+        return TrafficCounters.of(counts(TrafficCounters::isMeter));
     }
 
-    private Map<String, Long> meters() {
-        Map<String, Long> out = new TreeMap<>(metered);
-        counters()
-                .filter(counter -> TrafficCounters.isMeter(counter.path("name").asText()))
-                .forEach(counter -> {
-                    String name = counter.path("name").asText();
-                    String unit = name.startsWith(TrafficCounters.FLOWS) ? "packets" : "bytes";
-                    out.merge(name, counter.path(unit).asLong(), Long::sum);
-                });
+    private Map<String, Long> counts(Predicate<String> names) {
+        readCounts();
+        Map<String, Long> out = new TreeMap<>(totals);
+        out.keySet().removeIf(names.negate());
         return out;
+    }
+
+    private void readCounts() {
+        Map<String, Long> out = new TreeMap<>(totals);
+        counters().forEach(counter -> {
+            String name = counter.path("name").asText();
+            boolean bytes = TrafficCounters.isMeter(name) && !name.startsWith(TrafficCounters.FLOWS);
+            out.put(
+                    name,
+                    before.getOrDefault(name, 0L)
+                            + counter.path(bytes ? "bytes" : "packets").asLong());
+        });
+        totals = out;
     }
 
     private Stream<JsonNode> counters() {

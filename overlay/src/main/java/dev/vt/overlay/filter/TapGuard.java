@@ -10,35 +10,58 @@ import dev.vt.runtime.host.NetworkNamespace;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Installs anti-spoofing rules at the ingress of each tap, so that an instance can send only frames with its own MAC
  * and IP addresses. The rules run before the host's network stack sees a frame. Each tap has a chain of the same name
  * in the node's netdev table. Some kernels retain the chain of a deleted device, so it is deleted explicitly after the
- * tap.
+ * tap. Thread-safe, but {@link #repair} must not overlap other calls.
  */
 public final class TapGuard {
     private static final String SPOOFED = "counter name spoofed drop";
+    private static final String FORWARD = "fwd to ";
 
     private final NetworkNamespace namespace;
     private final String table;
+    private final Map<String, Chain> chains;
+    private final boolean loads;
 
-    public TapGuard(NetworkNamespace namespace, FilterScope scope) {
-        this.namespace = namespace;
-        this.table = "netdev " + scope.table();
+    /** The rules of a device, and how nft lists them; the listing is empty until the first {@link #repair}. */
+    private record Chain(List<String> rules, List<String> listing) {
+        Stream<String> forwardTargets() {
+            return rules.stream()
+                    .filter(rule -> rule.startsWith(FORWARD))
+                    .map(rule -> rule.substring(FORWARD.length()).replace("\"", ""));
+        }
     }
 
-    /**
-     * Returns the script that guards a tap. It recreates the chain, because one left by an earlier tap of the same name
-     * is not attached to this tap.
-     *
-     * @param tap the interface name
-     * @param mac six bytes in hex, separated by colons
-     */
-    String text(String tap, String mac, Ipv6Prefix address) {
+    public TapGuard(NetworkNamespace namespace, FilterScope scope) {
+        this(namespace, "netdev " + scope.table(), new ConcurrentHashMap<>(), true);
+    }
+
+    private TapGuard(NetworkNamespace namespace, String table, Map<String, Chain> chains, boolean loads) {
+        this.namespace = namespace;
+        this.table = table;
+        this.chains = chains;
+        this.loads = loads;
+    }
+
+    /** Returns a view for devices that are already in use. It only records their rules, which the next {@link #repair} enforces. */
+    public TapGuard adopting() {
+        return new TapGuard(namespace, table, chains, false);
+    }
+
+    /** @param mac six bytes in hex, separated by colons */
+    private static List<String> routedRules(String mac, Ipv6Prefix address) {
         List<String> rules = link(mac, Ipv4Addresses.ofGuest(address).orElse(null));
         rules.addAll(List.of(
                 "meta protocol != ip6 " + SPOOFED,
@@ -47,7 +70,7 @@ public final class TapGuard {
                 "ip6 saddr { " + address.address() + ", " + linkLocal(mac) + " } accept",
                 "ip6 saddr :: icmpv6 type nd-neighbor-solicit accept",
                 SPOOFED));
-        return text(tap, rules);
+        return rules;
     }
 
     /** Returns the rules for the frame itself and for IPv4. */
@@ -63,12 +86,12 @@ public final class TapGuard {
     }
 
     /**
-     * Like {@link #text(String, String, Ipv6Prefix)}, for a port of a VM network. Its members learn addresses from each
+     * Like {@link #routedRules}, for a port of a VM network. Its members learn addresses from each
      * other, so ARP and neighbour advertisements for foreign addresses are dropped too.
      *
      * @param ipv4 null if the port has no IPv4 address
      */
-    String text(String tap, String mac, Ipv6Prefix ipv6, @Nullable String ipv4) {
+    private static List<String> segmentRules(String mac, Ipv6Prefix ipv6, @Nullable String ipv4) {
         List<String> rules = link(mac, ipv4);
         String linkLocal = linkLocal(mac);
         rules.addAll(List.of(
@@ -81,10 +104,91 @@ public final class TapGuard {
                 "ip6 saddr { " + ipv6.address() + ", " + linkLocal + " } accept",
                 "ip6 saddr :: icmpv6 type nd-neighbor-solicit accept",
                 SPOOFED));
-        return text(tap, rules);
+        return rules;
     }
 
-    private String text(String device, List<String> rules) {
+    private void install(String device, List<String> rules) {
+        if (loads) {
+            namespace.run(List.of("nft", "-f", "-"), recreation(device, rules));
+            chains.put(device, new Chain(rules, List.of()));
+        } else {
+            chains.putIfAbsent(device, new Chain(rules, List.of()));
+        }
+    }
+
+    /**
+     * Restores the chains that another program has deleted or changed. A chain that was not listed before is rewritten first, since
+     * there is nothing to compare it with. That keeps the listing out of a guest's start, and updates the rules of an earlier release.
+     *
+     * @param exists whether a device still exists
+     * @return the devices whose chain was damaged
+     * @throws CommandException if the rules could not be listed or loaded
+     */
+    public List<String> repair(Predicate<String> exists) {
+        Map<String, Chain> stale = new TreeMap<>(chains);
+        // One missing device would fail the transaction for all chains.
+        stale.keySet().removeIf(exists.negate());
+        stale.values().removeIf(chain -> !chain.forwardTargets().allMatch(exists));
+        if (stale.isEmpty()) {
+            return List.of();
+        }
+        TableListing actual = TableListing.read(namespace, table);
+        if (actual.isDormant()) {
+            // The kernel refuses to wake a table in the transaction that adds a base chain.
+            namespace.run("nft", "add table " + table);
+        }
+        stale.entrySet()
+                .removeIf(each -> isActive(actual, each.getKey())
+                        && actual.chain(each.getKey()).equals(each.getValue().listing()));
+        if (stale.isEmpty()) {
+            return List.of();
+        }
+        List<String> damaged = new ArrayList<>();
+        StringBuilder script = new StringBuilder();
+        stale.forEach((device, chain) -> {
+            if (chain.listing().isEmpty() && isActive(actual, device)) {
+                script.append(rewrite(device, chain.rules()));
+            } else {
+                damaged.add(device);
+                script.append(recreation(device, chain.rules()));
+            }
+        });
+        namespace.run(List.of("nft", "-f", "-"), script.toString());
+        TableListing loaded = TableListing.read(namespace, table);
+        stale.forEach((device, chain) -> chains.put(device, new Chain(chain.rules(), loaded.chain(device))));
+        return damaged;
+    }
+
+    private static boolean isActive(TableListing listing, String device) {
+        if (listing.isDormant() || !listing.hasRules(device)) {
+            return false;
+        }
+        String hook = listing.chain(device).getFirst();
+        return hook.contains(device) && hook.endsWith("policy drop;");
+    }
+
+    /** Returns those of the devices that have no active chain, and whose rules are unknown to {@link #repair}. */
+    public List<String> unguarded(List<String> devices) {
+        List<String> unknown =
+                devices.stream().filter(device -> !chains.containsKey(device)).toList();
+        if (unknown.isEmpty()) {
+            return unknown;
+        }
+        TableListing actual = TableListing.read(namespace, table);
+        return unknown.stream().filter(device -> !isActive(actual, device)).toList();
+    }
+
+    /** Returns a script that replaces the rules and leaves the chain attached, so that no frame is lost. */
+    private String rewrite(String device, List<String> rules) {
+        String chain = table + " " + device;
+        return "add counter " + table + " spoofed\nflush chain " + chain + "\n"
+                + rules.stream()
+                        .map(rule -> "add rule " + chain + " " + rule + "\n")
+                        .collect(Collectors.joining());
+    }
+
+    /** Returns a script that recreates the chain, because one left by an earlier device of the same name is not attached to this one. */
+    private String recreation(String device, List<String> rules) {
         return """
                 add table %1$s
                 add counter %1$s spoofed
@@ -102,7 +206,7 @@ public final class TapGuard {
 
     /** @throws CommandException if the rules could not be loaded; the instance must not start */
     public void guard(String tap, String mac, String address) {
-        namespace.run(List.of("nft", "-f", "-"), text(tap, mac, Ipv6Prefix.parse(address)));
+        install(tap, routedRules(mac, Ipv6Prefix.parse(address)));
     }
 
     /**
@@ -112,7 +216,7 @@ public final class TapGuard {
      * @throws CommandException if the rules could not be loaded; the VM must not start
      */
     public void guard(String tap, String mac, String ipv6, @Nullable String ipv4) {
-        namespace.run(List.of("nft", "-f", "-"), text(tap, mac, Ipv6Prefix.parse(ipv6), ipv4));
+        install(tap, segmentRules(mac, Ipv6Prefix.parse(ipv6), ipv4));
     }
 
     /**
@@ -132,7 +236,7 @@ public final class TapGuard {
                 "ip6 saddr " + cluster.prefix() + " " + SPOOFED,
                 "ip6 daddr " + cluster.prefix() + " " + SPOOFED,
                 forwardTo == null ? "accept" : forwardRule(forwardTo)));
-        namespace.run(List.of("nft", "-f", "-"), text(tap, rules));
+        install(tap, rules);
     }
 
     /**
@@ -141,11 +245,11 @@ public final class TapGuard {
      * @throws CommandException if the rules could not be loaded
      */
     public void forward(String from, String to) {
-        namespace.run(List.of("nft", "-f", "-"), text(from, List.of(forwardRule(to))));
+        install(from, List.of(forwardRule(to)));
     }
 
     private static String forwardRule(String device) {
-        return "fwd to \"" + device + "\"";
+        return FORWARD + "\"" + device + "\"";
     }
 
     /**
@@ -154,11 +258,12 @@ public final class TapGuard {
      * @throws CommandException if the rules could not be loaded
      */
     public void close(String device) {
-        namespace.run(List.of("nft", "-f", "-"), text(device, List.of("drop")));
+        install(device, List.of("drop"));
     }
 
     /** Deletes the chain of a deleted tap, if it still exists. */
     public void release(String tap) {
+        chains.remove(tap);
         if (!guarded().contains(tap)) {
             return;
         }
@@ -200,6 +305,7 @@ public final class TapGuard {
 
     /** Deletes the table if it exists. */
     public void remove() {
+        chains.clear();
         namespace.run(List.of("nft", "-f", "-"), "add table " + table + "\ndelete table " + table + "\n");
     }
 

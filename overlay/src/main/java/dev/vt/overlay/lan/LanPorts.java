@@ -6,6 +6,8 @@ import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.filter.TapGuard;
+import dev.vt.overlay.host.HostSetting;
+import dev.vt.overlay.host.HostState;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import dev.vt.runtime.host.NetworkNamespace;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class LanPorts {
     private static final Logger log = LoggerFactory.getLogger(LanPorts.class);
     private static final int NAME_DIGITS = 12;
+    private static final String VLAN = "vq";
 
     private final NetworkNamespace namespace;
     private final String alias;
@@ -80,6 +83,29 @@ public final class LanPorts {
         ip("link set dev " + port.tap() + " up");
     }
 
+    /** Records the rules of a port that an earlier agent connected. */
+    public void adopt(Port port, Subnet cluster) {
+        boolean paired = namespace.hasDevice(port.macvlan());
+        if (paired) {
+            guard.adopting().forward(port.macvlan(), port.tap());
+        }
+        guard.adopting().guardLanPort(port.tap(), port.mac(), cluster, paired ? port.macvlan() : null);
+    }
+
+    /** Returns the settings of this node's VLAN devices. */
+    public List<HostSetting> hostSettings(HostState host) {
+        return host.devices(alias).stream()
+                .filter(device -> device.startsWith(VLAN))
+                .flatMap(device -> vlanSettings(device).stream())
+                .toList();
+    }
+
+    private static List<HostSetting> vlanSettings(String device) {
+        return List.of(
+                new HostSetting.Sysctl(device, "ipv6/conf/" + device + "/disable_ipv6", 1),
+                new HostSetting.Sysctl(device, "ipv4/conf/" + device + "/rp_filter", 1));
+    }
+
     /** A bridge adopts the lowest MAC address and MTU of its ports, so the tap gets values that change neither. */
     private void toBridge(Port port, Attachment.BridgePort bridge, Subnet cluster) {
         guard.guardLanPort(port.tap(), port.mac(), cluster, null);
@@ -107,17 +133,13 @@ public final class LanPorts {
 
     /** The host takes no part in the VLAN: the device has no IPv6, answers no ARP and fails the reverse path check. */
     private String createVlan(String parent, int vlan) {
-        String name = "vq"
+        String name = VLAN
                 + Digests.sha256Hex((parent + "." + vlan).getBytes(StandardCharsets.UTF_8))
                         .substring(0, NAME_DIGITS);
         ip(
                 "link add link " + parent + " name " + name + " type vlan id " + vlan,
                 "link set dev " + name + " alias \"" + alias + "\" arp off");
-        namespace.run(
-                "sh",
-                "-ec",
-                "cd /proc/sys/net; echo 1 >ipv6/conf/$0/disable_ipv6; echo 1 >ipv4/conf/$0/rp_filter",
-                name);
+        HostState.apply(namespace, vlanSettings(name));
         ip("link set dev " + name + " up");
         log.info("vlan device created device={} parent={} vlan={}", name, parent, vlan);
         return name;

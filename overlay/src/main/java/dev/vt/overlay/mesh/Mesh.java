@@ -4,6 +4,8 @@ import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodeNetwork.OwnKey;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
+import dev.vt.overlay.host.HostSetting;
+import dev.vt.overlay.host.HostState;
 import dev.vt.overlay.wireguard.DeviceChange;
 import dev.vt.overlay.wireguard.DeviceChange.PeerChange;
 import dev.vt.overlay.wireguard.DeviceState;
@@ -15,6 +17,7 @@ import dev.vt.overlay.wireguard.WireGuard;
 import dev.vt.overlay.wireguard.WireGuardException;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.HostCommand.CommandException;
+import dev.vt.runtime.host.NetworkNamespace;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -41,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles a node's WireGuard device with its plan. Only the thread in {@link #run} touches the device; any thread
+ * Reconciles a node's WireGuard device with its plan. Only the thread in {@link #run} creates and configures the device; any thread
  * may call {@link #desire} and {@link #views}. A node without peers has no device.
  */
 public final class Mesh implements AutoCloseable {
@@ -65,6 +68,7 @@ public final class Mesh implements AutoCloseable {
     private int failures;
     private volatile @Nullable String problem;
     private volatile Status published = Status.NOTHING;
+    private volatile List<HostSetting> hostSettings = List.of();
     private volatile @Nullable MeshEcho echo;
     private final List<Thread> echoThreads = new ArrayList<>();
     private final AtomicLong repairs = new AtomicLong();
@@ -198,6 +202,7 @@ public final class Mesh implements AutoCloseable {
         boolean newPlan = !network.equals(applied);
         if (network.peers().isEmpty()) {
             if (newPlan) {
+                hostSettings = List.of();
                 device.remove();
                 stopEcho();
                 published = Status.NOTHING;
@@ -272,18 +277,18 @@ public final class Mesh implements AutoCloseable {
     private void route(NodeNetwork network) {
         String mtu = Integer.toString(network.settings().mtu());
         HostCommand.run(List.of("ip", "link", "set", "dev", settings.device(), "mtu", mtu));
-        HostCommand.run(
-                List.of("ip", "link", "set", "dev", settings.device(), "group", Integer.toString(settings.group())));
-        HostCommand.run(List.of(
-                "ip",
-                "-6",
-                "route",
-                "replace",
-                Subnet.parse(network.subnet()).prefix().toString(),
-                "dev",
-                settings.device(),
-                "src",
-                network.address()));
+        String subnet = Subnet.parse(network.subnet()).prefix().toString();
+        List<HostSetting> routing = List.of(
+                new HostSetting.Group(settings.device(), settings.group()),
+                new HostSetting.Up(settings.device()),
+                new HostSetting.Route(settings.device(), subnet, 0, network.address(), ""));
+        HostState.apply(NetworkNamespace.OWN, routing);
+        hostSettings = routing;
+    }
+
+    /** Returns the settings that route the subnet through the device; empty while there is no device. */
+    public List<HostSetting> hostSettings() {
+        return hostSettings;
     }
 
     private void publish(NodeNetwork network, DeviceState state, Instant now) {

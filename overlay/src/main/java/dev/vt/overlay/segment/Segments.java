@@ -7,6 +7,7 @@ import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.filter.FilterTable;
 import dev.vt.overlay.filter.TapGuard;
+import dev.vt.overlay.host.HostSetting;
 import dev.vt.runtime.host.NetworkNamespace;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -60,30 +61,53 @@ public final class Segments {
      * Applies the segments, unless they equal the last ones applied.
      *
      * @param address this node's overlay address
+     * @return the devices that were created or whose entries were changed
      * @throws dev.vt.runtime.host.HostCommand.CommandException if a device cannot be created, for example because the
      *     kernel lacks VXLAN
      */
-    public void apply(List<Segment> segments, String address) {
+    public Set<String> apply(List<Segment> segments, String address) {
+        Set<String> changed = new TreeSet<>();
         if (segments.equals(applied)) {
-            return;
+            return changed;
         }
         applied = null;
         Set<String> unwanted = devices();
         for (Segment segment : segments) {
             String bridge = bridge(nodeId, segment.networkId());
             String tunnel = tunnel(nodeId, segment.networkId());
-            if (!unwanted.remove(bridge)) {
+            if (unwanted.remove(bridge)) {
+                guard.adopting().close(bridge);
+            } else {
                 makeBridge(bridge);
+                changed.add(bridge);
             }
             if (segment.spansNodes()) {
                 if (!unwanted.remove(tunnel)) {
                     makeTunnel(tunnel, bridge, segment, address);
+                    changed.add(tunnel);
                 }
-                reconcile(tunnel, segment.stations());
+                if (reconcile(tunnel, segment.stations())) {
+                    changed.add(tunnel);
+                }
             }
         }
         unwanted.forEach(this::remove);
         applied = segments;
+        return changed;
+    }
+
+    /** Returns the state in which {@link #apply} has left the devices; empty if it failed. */
+    public List<HostSetting> hostSettings() {
+        List<HostSetting> settings = new ArrayList<>();
+        for (Segment segment : applied == null ? List.<Segment>of() : applied) {
+            String bridge = bridge(nodeId, segment.networkId());
+            settings.add(new HostSetting.Up(bridge));
+            if (segment.spansNodes()) {
+                String tunnel = tunnel(nodeId, segment.networkId());
+                settings.addAll(List.of(new HostSetting.Port(tunnel, bridge), new HostSetting.Up(tunnel)));
+            }
+        }
+        return settings;
     }
 
     /** Makes the next {@link #apply} inspect the devices, which other programs may have changed. */
@@ -141,8 +165,8 @@ public final class Segments {
                 "link set dev " + tunnel + " master " + bridge + " up"));
     }
 
-    /** Reconciles the tunnel's forwarding entries (MAC to node) and neighbour entries (IP to MAC). */
-    private void reconcile(String tunnel, List<Station> stations) {
+    /** Reconciles the tunnel's forwarding entries (MAC to node) and neighbour entries (IP to MAC). Returns whether any differed. */
+    private boolean reconcile(String tunnel, List<Station> stations) {
         Set<String> forwarding = new TreeSet<>();
         Set<String> neighbours = new TreeSet<>();
         for (Station station : stations) {
@@ -179,6 +203,7 @@ public final class Segments {
         if (!moves.isEmpty()) {
             batch(moves);
         }
+        return !changes.isEmpty() || !moves.isEmpty();
     }
 
     private static Set<String> minus(Set<String> all, Set<String> without) {

@@ -3,6 +3,8 @@ package dev.vt.overlay.translate;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.host.HostSetting;
+import dev.vt.overlay.host.HostState;
 import dev.vt.runtime.host.NetworkNamespace;
 import dev.vt.runtime.host.ProcessIdentity;
 import java.io.IOException;
@@ -64,21 +66,26 @@ public final class Translator {
                 ipv4-addr %s
                 prefix %s
                 """.formatted(mtu, device, Ipv4Addresses.TRANSLATOR, prefix);
-        boolean running = process().map(ProcessIdentity::isAlive).orElse(false)
+        boolean running = isRunning()
                 && Files.exists(configFile)
                 && Files.readString(configFile).equals(config);
         if (!running) {
             start(config, mtu);
         }
         if (!routed) {
-            route();
+            HostState.read(namespace).restore(routes());
             routed = true;
         }
     }
 
-    /** Makes the next {@link #ensure} check the routes. systemd-networkd deletes foreign rules when it restarts. */
-    public void forget() {
-        routed = false;
+    /** Returns whether the process and its device exist. */
+    public boolean isRunning() throws IOException {
+        return process().map(ProcessIdentity::isAlive).orElse(false) && namespace.hasDevice(device);
+    }
+
+    /** Returns what {@link #ensure} has configured. systemd-networkd deletes foreign rules when it restarts. */
+    public List<HostSetting> hostSettings() {
+        return routed ? routes() : List.of();
     }
 
     private void start(String config, int mtu) throws IOException {
@@ -113,24 +120,18 @@ public final class Translator {
      * Routes marked packets to the translator, and the packets of guests for which the host has no route. The second
      * rule also lets replies pass the reverse path check on a host without IPv4.
      */
-    private void route() {
-        // The reverse path of a reply is not this device. The loose check accepts that, if the device has an address.
-        // Use a shell in the namespace, because /proc/sys/net belongs to the caller's namespace.
-        namespace.run("sh", "-c", "echo 2 > /proc/sys/net/ipv4/conf/" + device + "/rp_filter");
-        String script = """
-                address replace %5$s/32 dev %1$s scope link
-                route replace %2$s dev %1$s
-                route replace %3$s/32 dev %1$s
-                route replace 0.0.0.0/0 dev %1$s table %4$d
-                """.formatted(device, prefix, Ipv4Addresses.NAT64_SOURCE, group, Ipv4Addresses.GATEWAY);
-        List<Integer> present = rules();
-        if (!present.contains(BEFORE_MAIN)) {
-            script += "rule add priority %d fwmark %d table %d\n".formatted(BEFORE_MAIN, group, group);
-        }
-        if (!present.contains(AFTER_MAIN)) {
-            script += "rule add priority %d from %s table %d\n".formatted(AFTER_MAIN, Ipv4Addresses.RANGE, group);
-        }
-        namespace.run(List.of("ip", "-batch", "-"), script);
+    private List<HostSetting> routes() {
+        return List.of(
+                new HostSetting.Group(device, group),
+                new HostSetting.Up(device),
+                // A reply's reverse path is another device. The loose check accepts that, if this one has an address.
+                new HostSetting.Sysctl(device, "ipv4/conf/" + device + "/rp_filter", 2),
+                new HostSetting.Address(device, Ipv4Addresses.GATEWAY, 32),
+                new HostSetting.Route(device, prefix.toString()),
+                new HostSetting.Route(device, Ipv4Addresses.NAT64_SOURCE),
+                new HostSetting.Route(device, "default", group, "", ""),
+                new HostSetting.RoutingRule(BEFORE_MAIN, group, "fwmark " + group),
+                new HostSetting.RoutingRule(AFTER_MAIN, group, "from " + Ipv4Addresses.RANGE));
     }
 
     /** Returns the priorities of the rules that lead to the translator's table. */

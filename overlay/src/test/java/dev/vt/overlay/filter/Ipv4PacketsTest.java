@@ -13,6 +13,7 @@ import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.ProcessAddress;
 import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.address.Translation;
+import dev.vt.overlay.host.HostState;
 import dev.vt.overlay.translate.Translator;
 import dev.vt.overlay.translate.Uplink;
 import dev.vt.runtime.host.NetworkNamespace;
@@ -271,8 +272,8 @@ class Ipv4PacketsTest {
         String rules = hosts.run(1, "ip", "rule");
         hosts.run(1, "ip", "rule", "del", "table", "" + SCOPE.translatorGroup());
 
-        translator.forget();
-        translator.ensure(1420);
+        assertThat(HostState.read(new NetworkNamespace(hosts.host(1))).restore(translator.hostSettings()))
+                .containsExactly("routing rule 4600");
 
         assertThat(hosts.run(1, "ip", "rule")).isEqualTo(rules);
     }

@@ -41,6 +41,10 @@ public final class HostCommand {
      * @param input its standard input, for data that is too long or too sensitive for an argument
      */
     public static String run(List<String> argv, String input) {
+        return run(argv, input, 1 << 20);
+    }
+
+    static String run(List<String> argv, String input, int maxOutputBytes) {
         ProcessBuilder builder = new ProcessBuilder(argv).redirectErrorStream(true);
         builder.environment().put("PATH", PATH);
         builder.environment().put("LC_ALL", "C");
@@ -52,7 +56,7 @@ public final class HostCommand {
         }
         try {
             write(process, input);
-            String output = new String(process.getInputStream().readNBytes(1 << 20), StandardCharsets.UTF_8);
+            String output = new String(process.getInputStream().readNBytes(maxOutputBytes), StandardCharsets.UTF_8);
             if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 throw new CommandException(argv.getFirst() + " timed out after " + TIMEOUT.toSeconds() + " s");
             }

@@ -15,15 +15,17 @@ public record NetworkNamespace(String name) {
     public static final NetworkNamespace OWN = new NetworkNamespace("");
 
     private static final Path DEVICES = Path.of("/sys/class/net");
+    /** Listings of devices and rules need about a kilobyte per guest. */
+    private static final int MAX_OUTPUT_BYTES = 64 << 20;
 
     /** Like {@link HostCommand#run(List)}, in this namespace. */
     public String run(String... argv) {
-        return HostCommand.run(command(argv));
+        return HostCommand.run(command(argv), "", MAX_OUTPUT_BYTES);
     }
 
     /** Like {@link HostCommand#run(List, String)}, in this namespace. */
     public String run(List<String> argv, String input) {
-        return HostCommand.run(command(argv.toArray(String[]::new)), input);
+        return HostCommand.run(command(argv.toArray(String[]::new)), input, MAX_OUTPUT_BYTES);
     }
 
     /** Returns the command line that runs {@code argv} in this namespace. */
