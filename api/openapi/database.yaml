@@ -180,6 +180,7 @@ paths:
                 current: { type: boolean, description: "Restores the present, which needs a running source." }
                 scrub_sql: { type: string, description: "SQL that runs as one transaction before any client can connect; at most 64 KiB." }
                 region: { type: string, maxLength: 32, pattern: "^[a-z](?:[a-z0-9-]{0,30}[a-z0-9])?$", description: The default is the region of the source. }
+                project_id: { $ref: "#/components/schemas/Id", description: The default is the project of the source. Required if that was deleted. }
               required: [name]
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }

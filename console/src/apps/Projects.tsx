@@ -1,9 +1,10 @@
 import { send, useGet, useList, useOrg, type Schema } from '../api';
 import { Action, Empty, Page, Table, Time } from '../ui';
-import { DeletionPlan } from './DeletionPlan';
+import { DeletionPlan, useConfirmation, type Confirmation } from './DeletionPlan';
 
 export default function Projects() {
   const { org_id, name: org } = useOrg();
+  const { body, show } = useConfirmation();
   const projects = useList('/v1/orgs/{org_id}/projects', { org_id });
   const apps = useList('/v1/orgs/{org_id}/apps', { org_id }).data ?? [];
   const appCount = (project: Schema<'Project'>) => apps.filter((app) => app.project_id === project.id).length;
@@ -19,7 +20,7 @@ export default function Projects() {
         description && ['--description', description],
         ['--org', org],
       ]}
-      run={(body, key) => send('post', '/v1/orgs/{org_id}/projects', { org_id }, { body, key })}
+      run={(values, key) => send('post', '/v1/orgs/{org_id}/projects', { org_id }, { body: values, key })}
     />
   );
   return (
@@ -43,11 +44,16 @@ export default function Projects() {
                 small
                 needs="admin"
                 description={`Deletes ${name} with everything below. This cannot be undone.`}
-                preview={() => <ProjectContents org_id={org_id} project_id={project_id} />}
+                preview={() => <ProjectContents show={show} org_id={org_id} project_id={project_id} />}
                 confirm={name}
                 command={() => ['vt', 'projects', 'delete', name, '--cascade', '--org', org]}
                 run={(_, key) =>
-                  send('post', '/v1/orgs/{org_id}/projects/{project_id}/deletion', { org_id, project_id }, { key })
+                  send(
+                    'post',
+                    '/v1/orgs/{org_id}/projects/{project_id}/deletion',
+                    { org_id, project_id },
+                    { body, key },
+                  )
                 }
               />
             ),
@@ -63,6 +69,6 @@ export default function Projects() {
   );
 }
 
-function ProjectContents(path: { org_id: string; project_id: string }) {
-  return <DeletionPlan plan={useGet('/v1/orgs/{org_id}/projects/{project_id}/deletion', path)} />;
+function ProjectContents({ show, ...path }: { show: Confirmation['show']; org_id: string; project_id: string }) {
+  return <DeletionPlan show={show} plan={useGet('/v1/orgs/{org_id}/projects/{project_id}/deletion', path)} />;
 }

@@ -1,7 +1,7 @@
 import { navigate } from 'wouter-preact/use-browser-location';
 import { envHref, orgHref, send, useGet, type EnvContext } from '../api';
 import { Action, type Words } from '../ui';
-import { DeletionPlan } from './DeletionPlan';
+import { DeletionPlan, useConfirmation, type Confirmation } from './DeletionPlan';
 
 export type AppContext = Omit<EnvContext, 'env'>;
 
@@ -38,6 +38,7 @@ export function CreateEnv({ context, small }: Props) {
 }
 
 export function DeleteApp({ context, small }: Props) {
+  const { body, show } = useConfirmation();
   const { org, app } = context;
   const path = { org_id: org.org_id, app_id: app.id };
   return (
@@ -47,15 +48,15 @@ export function DeleteApp({ context, small }: Props) {
       small={small}
       needs="developer"
       description={`Deletes ${app.name} with everything below. This cannot be undone.`}
-      preview={() => <AppContents {...path} />}
+      preview={() => <AppContents show={show} {...path} />}
       confirm={app.name}
       command={() => ['vt', 'apps', 'delete', app.name, '--cascade', projectFlags(context)]}
-      run={(_, key) => send('post', '/v1/orgs/{org_id}/apps/{app_id}/deletion', path, { key })}
+      run={(_, key) => send('post', '/v1/orgs/{org_id}/apps/{app_id}/deletion', path, { body, key })}
       onDone={() => navigate(orgHref(org, '/apps'))}
     />
   );
 }
 
-function AppContents(path: { org_id: string; app_id: string }) {
-  return <DeletionPlan plan={useGet('/v1/orgs/{org_id}/apps/{app_id}/deletion', path)} />;
+function AppContents({ show, ...path }: { show: Confirmation['show']; org_id: string; app_id: string }) {
+  return <DeletionPlan show={show} plan={useGet('/v1/orgs/{org_id}/apps/{app_id}/deletion', path)} />;
 }

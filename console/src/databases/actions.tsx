@@ -10,9 +10,12 @@ const NAME = { label: 'Name', required: true, codes: ['name_taken'] } as const;
 const MEMORY = { label: 'Memory in MiB', type: 'number', required: true, min: 256, path: '/memory_bytes' } as const;
 const DISK = { label: 'Disk in GiB', type: 'number', required: true, min: 1, path: '/disk_bytes' } as const;
 
-export function useTarget({ id, name }: Schema<'Database'>) {
+export function useTarget({ id, name, status }: Schema<'Database'>) {
   const org = useOrg();
-  return { path: { org_id: org.org_id, database_id: id }, words: [name, '--org', org.name] };
+  return {
+    path: { org_id: org.org_id, database_id: id },
+    words: [status === 'deleted' ? id : name, '--org', org.name],
+  };
 }
 
 function useOpen() {
@@ -181,6 +184,9 @@ export function Delete({ database }: DatabaseProps) {
 
 export function Restore({ database }: DatabaseProps) {
   const { path, words } = useTarget(database);
+  const projects = useList('/v1/orgs/{org_id}/projects', { org_id: path.org_id }).data ?? [];
+  const others = projects.filter(({ id }) => id !== database.project_id);
+  const lostProject = database.status === 'deleted' && others.length === projects.length;
   const points = [
     { value: 'latest', label: 'The latest backed-up state' },
     { value: 'time', label: 'A point in time' },
@@ -194,6 +200,14 @@ export function Restore({ database }: DatabaseProps) {
       description="Creates a new database. This one stays as it is."
       fields={{
         name: { ...NAME, label: 'Name of the new database' },
+        project_id: {
+          label: 'Project',
+          type: 'select',
+          options: [
+            ...(lostProject ? [] : [{ value: '', label: 'The same project' }]),
+            ...others.map(({ id, name }) => ({ value: id, label: name })),
+          ],
+        },
         point: { label: 'State to restore', type: 'select', options: points, codes: ['backup_not_usable'] },
         at: {
           label: 'Time or deploy ID',
@@ -204,12 +218,13 @@ export function Restore({ database }: DatabaseProps) {
         },
         scrub_sql: { label: 'SQL to run before any client can connect', type: 'textarea', mono: true },
       }}
-      command={({ name, point, at, scrub_sql }) => [
+      command={({ name, project_id, point, at, scrub_sql }) => [
         ['vt', 'postgres', point === 'current' ? 'fork' : 'restore', words, '--as', name || 'NAME'],
         [point === 'time' && ['--to', at || 'TIME'], point === 'deploy' && ['--before-deploy', at || 'DEPLOY']],
+        project_id !== '' && ['--project', project_id],
         scrub_sql !== '' && ['--scrub', 'scrub.sql'],
       ]}
-      run={({ name, point, at, scrub_sql }, key) => {
+      run={({ name, project_id, point, at, scrub_sql }, key) => {
         if (at && point !== 'time' && point !== 'deploy')
           return Promise.reject(new Error('Choose a point in time or a deploy, or clear the field for it.'));
         const body = {
@@ -217,6 +232,7 @@ export function Restore({ database }: DatabaseProps) {
           current: point === 'current',
           ...(point === 'time' && { time: at }),
           ...(point === 'deploy' && { before_deploy_id: at }),
+          ...(project_id && { project_id }),
           ...(scrub_sql && { scrub_sql }),
         };
         return send('post', `${DATABASE}/restore`, path, { body, key });

@@ -3,7 +3,7 @@ import { envHref, orgHref, send, useGet } from '../../api';
 import { Action, KeyValues, plural, Section, Time } from '../../ui';
 import { appFlags, CreateEnv, projectFlags } from '../appActions';
 import { envPath, guarded, type EnvProps } from '../context';
-import { DeletionPlan } from '../DeletionPlan';
+import { DeletionPlan, useConfirmation, type Confirmation } from '../DeletionPlan';
 
 export function Settings({ context }: EnvProps) {
   const { project, app, env } = context;
@@ -141,6 +141,7 @@ function EditApp({ context }: EnvProps) {
 }
 
 function DeleteEnv({ context }: EnvProps) {
+  const { body, show } = useConfirmation();
   const { org, app, env } = context;
   return (
     <Action
@@ -149,15 +150,15 @@ function DeleteEnv({ context }: EnvProps) {
       needs={guarded(context)}
       disabled={env.protected && 'Remove its protection first'}
       description={`Deletes ${app.name} / ${env.name} with everything below, and stops its instances. This cannot be undone.`}
-      preview={() => <EnvContents {...envPath(context)} />}
+      preview={() => <EnvContents show={show} {...envPath(context)} />}
       confirm={env.name}
       command={() => ['vt', 'envs', 'delete', env.name, '--cascade', appFlags(context)]}
-      run={(_, key) => send('post', '/v1/orgs/{org_id}/envs/{env_id}/deletion', envPath(context), { key })}
+      run={(_, key) => send('post', '/v1/orgs/{org_id}/envs/{env_id}/deletion', envPath(context), { body, key })}
       onDone={() => navigate(orgHref(org, '/apps'))}
     />
   );
 }
 
-function EnvContents(path: { org_id: string; env_id: string }) {
-  return <DeletionPlan plan={useGet('/v1/orgs/{org_id}/envs/{env_id}/deletion', path)} />;
+function EnvContents({ show, ...path }: { show: Confirmation['show']; org_id: string; env_id: string }) {
+  return <DeletionPlan show={show} plan={useGet('/v1/orgs/{org_id}/envs/{env_id}/deletion', path)} />;
 }

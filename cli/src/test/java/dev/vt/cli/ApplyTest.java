@@ -198,6 +198,8 @@ class ApplyTest {
 
         assertThat(vt("apply --prune --yes").exit()).isZero();
         assertThat(changes())
-                .containsExactly("DELETE /network-policies/" + Fixtures.POLICY, "POST /envs/" + staging + "/deletion");
+                .containsExactly(
+                        "DELETE /network-policies/" + Fixtures.POLICY,
+                        "POST /envs/" + staging + "/deletion {\"confirmed_ids\":[]}");
     }
 }

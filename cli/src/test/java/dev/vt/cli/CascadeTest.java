@@ -50,7 +50,11 @@ class CascadeTest {
     @Test
     void aCascadeIsOneRequest() {
         assertThat(vt("apps delete shop --cascade --yes").exit()).isZero();
-        assertThat(deleted()).singleElement().asString().startsWith("POST " + APP + "/deletion");
+        assertThat(deleted())
+                .singleElement()
+                .asString()
+                .startsWith("POST " + APP + "/deletion")
+                .contains("confirmed_ids", Fixtures.VOLUME);
     }
 
     @Test

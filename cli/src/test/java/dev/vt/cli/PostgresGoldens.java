@@ -38,6 +38,10 @@ final class PostgresGoldens extends GoldenCases {
         Consumer<StubApi> one = api -> api.on("GET " + ALL, page(READY)).on("GET " + ITEM, READY);
         String restore = "POST " + ITEM + "/restore";
         both("postgres-list", "postgres list", one);
+        text(
+                "postgres-list-deleted",
+                "postgres list --include-deleted",
+                api -> api.on("GET " + ALL, page(database("deleted", ""))));
         both("postgres-describe", "postgres describe main", one);
         both(
                 "postgres-create",
@@ -86,6 +90,15 @@ final class PostgresGoldens extends GoldenCases {
                 "postgres-restore",
                 "postgres restore main --as copy --to 2030-01-01T02:00:00+02",
                 answering(restore, "restore", READY));
+        String lost = "prj_01k9ejze95es8r65rzyjka792h";
+        text(
+                "postgres-restore-deleted-project",
+                "postgres restore " + ID + " --as main",
+                answering(restore, "restore", database("deleted", "\"project_id\":\"" + lost + "\","))
+                        .andThen(api -> api.on(
+                                "GET " + O + "/projects/" + lost,
+                                410,
+                                problem(410, "resource_deleted", "it was deleted", ""))));
         text("postgres-restore-no-zone", "postgres restore main --as copy --to 2030-01-01T02:00:00");
         text(
                 "postgres-restore-outside",

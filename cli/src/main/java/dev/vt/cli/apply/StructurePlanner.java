@@ -114,7 +114,9 @@ final class StructurePlanner implements ResourcePlanner {
                         Change.delete(resource.kind(), resource.name(), ""),
                         contents,
                         () -> state.send(
-                                "POST", state.reader.path(resource.kind() + "s", resource.id()) + "/deletion", null)));
+                                "POST",
+                                state.reader.path(resource.kind() + "s", resource.id()) + "/deletion",
+                                cascade.orElseThrow().confirmation())));
     }
 
     private static void add(ProjectPlan plan, Change change, Step.Action action) {

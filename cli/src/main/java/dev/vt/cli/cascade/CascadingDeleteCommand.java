@@ -29,7 +29,7 @@ public final class CascadingDeleteCommand extends VtCommand {
     @Parameters(paramLabel = "ID", description = "Name or ID")
     private String id;
 
-    @Option(names = "--cascade", description = "Also delete everything in it, including routes and volumes")
+    @Option(names = "--cascade", description = "Also delete everything in it, including routes, volumes and databases")
     private boolean cascade;
 
     @Option(names = "--dry-run", description = "Show what --cascade would delete without deleting anything")
@@ -97,7 +97,7 @@ public final class CascadingDeleteCommand extends VtCommand {
             print(session.err(), plan.steps());
         }
         Confirm.byTyping(session, item.str("name"), "delete " + subject + " and everything in it");
-        return session.change("POST", path(session, item) + "/deletion", null, "deleting " + subject);
+        return session.change("POST", path(session, item) + "/deletion", plan.confirmation(), "deleting " + subject);
     }
 
     private String path(Session session, Doc item) {

@@ -7,6 +7,7 @@ import dev.vt.cli.core.InputFiles;
 import dev.vt.cli.core.SecretPrompt;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.Times;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
@@ -50,6 +51,22 @@ final class DataCommands {
         /** Returns the members of the request that select the time. */
         abstract Map<String, Object> time(Session session);
 
+        private record Project(String id) {}
+
+        private static boolean hasLostItsProject(Session session, Database source) {
+            if (!source.status().equals("deleted")) {
+                return false;
+            }
+            try {
+                session.api()
+                        .get(session.target().orgPath() + "/projects/" + source.projectId(), "reading the project");
+                return false;
+            } catch (CliException e) {
+                // The restore needs no permission to read the project, and reports any other failure itself.
+                return e.error().code().equals("resource_deleted");
+            }
+        }
+
         @Override
         protected final int run(Session session) throws IOException {
             Map<String, Object> body = new LinkedHashMap<>(time(session));
@@ -61,6 +78,13 @@ final class DataCommands {
                 body.put("scrub_sql", InputFiles.text(session, scrub));
             }
             Database source = database(session);
+            if (session.globals().project != null || hasLostItsProject(session, source)) {
+                String projectId = session.target().project().as(Project.class).id();
+                // Older servers do not know the field.
+                if (!projectId.equals(source.projectId())) {
+                    body.put("project_id", projectId);
+                }
+            }
             Doc response = session.change(
                     "POST", source.path(session) + "/restore", body, "restoring database " + source.name());
             Database copy = Database.of(response);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A database as the server reports it. */
 record Database(
         String id,
+        String projectId,
         String name,
         String status,
         String detail,
@@ -77,6 +78,11 @@ record Database(
 
     String path(Session session) {
         return session.target().orgPath() + "/databases/" + id;
+    }
+
+    /** A deleted database cannot be selected by its name. */
+    String idIfDeleted() {
+        return status.equals("deleted") ? id : "";
     }
 
     String free() {

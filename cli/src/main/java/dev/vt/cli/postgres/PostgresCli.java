@@ -3,7 +3,6 @@ package dev.vt.cli.postgres;
 import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
-import dev.vt.cli.resource.ListCommand;
 import dev.vt.cli.resource.ResourceProvider;
 import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
@@ -13,6 +12,7 @@ import java.util.List;
 public final class PostgresCli implements ResourceProvider {
     static final ResourceType DATABASE = ResourceType.inOrg(
             "database",
+            new Column("ID", item -> item.as(Database.class).idIfDeleted(), true),
             Column.of("NAME", "name"),
             Column.of("STATUS", "status"),
             Column.of("VERSION", "version"),
@@ -35,7 +35,7 @@ public final class PostgresCli implements ResourceProvider {
     }
 
     private static void addCommands(CommandSet postgres) {
-        postgres.add("list", () -> new ListCommand(DATABASE));
+        postgres.add("list", ListDatabasesCommand::new);
         postgres.add("describe", DescribeDatabaseCommand::new);
         postgres.add("create", DatabaseCommands.Create::new)
                 .example("Create a database", "vt postgres create main --wait");

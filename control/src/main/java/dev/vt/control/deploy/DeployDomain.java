@@ -23,7 +23,9 @@ import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.storage.StorageDomain;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
 
 /** Wires the deploy domain. */
 public final class DeployDomain {
@@ -33,7 +35,11 @@ public final class DeployDomain {
         return new OpenDeploys();
     }
 
-    public static List<Feature> features(ClusterDomain cluster, AppsDomain apps, DeployFeature deploys) {
+    public static List<Feature> features(
+            ClusterDomain cluster,
+            AppsDomain apps,
+            DeployFeature deploys,
+            Function<Handle, Set<String>> databaseReleases) {
         return List.of(
                 new LaunchFeature(
                         apps.apps,
@@ -41,7 +47,7 @@ public final class DeployDomain {
                         apps.images,
                         () -> cluster.committedConfig().edge()),
                 new ApprovalFeature(cluster.context, apps.envs, new Users(cluster.context.state()), deploys.reviewed()),
-                new ImageRetention(cluster, apps.registryContent),
+                new ImageRetention(cluster, apps.registryContent, databaseReleases),
                 deploys);
     }
 

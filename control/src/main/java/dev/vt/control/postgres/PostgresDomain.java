@@ -4,12 +4,14 @@ import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.apps.secret.SecretWriter;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.deploy.deletion.ProjectDatabases;
 import dev.vt.control.deploy.rollout.DeployFeature;
 import dev.vt.control.deploy.rollout.Deploys;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.network.policy.NetworkPolicies;
+import dev.vt.control.postgres.api.DatabaseContents;
 import dev.vt.control.postgres.api.DatabaseFeature;
 import dev.vt.control.postgres.api.TemporaryForks;
 import dev.vt.control.postgres.archive.Archives;
@@ -22,7 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Wires the postgres domain. */
-public record PostgresDomain(List<Feature> features, TemporaryForks forks) {
+public record PostgresDomain(List<Feature> features, TemporaryForks forks, ProjectDatabases contents) {
     public static DatabaseRegions regions(ClusterDomain cluster, StorageDomain storage) {
         return new DatabaseRegions(
                 new Databases(cluster.context.state(), cluster.keys, cluster.context.random()), storage.volumes);
@@ -54,6 +56,6 @@ public record PostgresDomain(List<Feature> features, TemporaryForks forks) {
                 storage.volumes);
         List<Feature> features = List.of(
                 new DatabaseFeature(services, new NetworkPolicies(context.state()), new Deploys(context.state())));
-        return new PostgresDomain(features, new TemporaryForks(services));
+        return new PostgresDomain(features, new TemporaryForks(services), new DatabaseContents(services));
     }
 }

@@ -14,6 +14,7 @@ import dev.vt.control.previews.preview.PreviewFeature;
 import dev.vt.control.previews.preview.PreviewServices;
 import dev.vt.control.storage.volume.Volumes;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Wires the previews domain. */
 public final class PreviewsDomain {
@@ -39,5 +40,10 @@ public final class PreviewsDomain {
                 deploys,
                 forks);
         return List.of(new PreviewPolicyFeature(context, apps, policies, forks), new PreviewFeature(services));
+    }
+
+    /** Tests whether an environment, given by its id, is or was the template of previews. */
+    public static Predicate<String> templates(ClusterDomain cluster) {
+        return new PreviewPolicies(cluster.context, cluster.keys)::wasTemplate;
     }
 }

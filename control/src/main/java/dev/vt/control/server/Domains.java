@@ -221,7 +221,7 @@ final class Domains {
         all.addAll(network.features(options.dns(), options.plainHttp()));
         DatabaseRegions databases = PostgresDomain.regions(cluster, storage);
         DeployFeature deploys = DeployDomain.deploys(cluster, apps, compute, storage, network, databases::attachedTo);
-        all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, deploys)));
+        all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, deploys, Databases::releaseIds)));
         PostgresDomain postgres = PostgresDomain.of(cluster, apps, compute, storage, deploys, options.dataDir());
         all.addAll(pausedDuringRecovery(postgres.features()));
         all.addAll(pausedDuringRecovery(
@@ -235,6 +235,8 @@ final class Domains {
                 apps,
                 network.routes,
                 storage.volumes,
+                postgres.contents(),
+                PreviewsDomain.templates(cluster),
                 all.stream().flatMap(feature -> feature.endpoints().stream()).toList()));
         all.add(browserCli);
         all.add(new RegionFeature(cluster, group.isRaft(), fleet, apps, compute, databases));

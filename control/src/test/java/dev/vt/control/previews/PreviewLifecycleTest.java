@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.HttpMethod;
+import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestNode;
@@ -205,5 +206,32 @@ class PreviewLifecycleTest {
             return admin.get(shop.org() + "/alerts").toString().contains(shop.envId());
         });
         assertThat(admin.get(shop.org() + "/alerts").toString()).doesNotContain("pr-1");
+    }
+
+    @Test
+    void anAdminCanDeleteAnAppWithItsPreviewsAndTheirTemplate() {
+        try (TestNode _ = TestNode.on(server, "node-1")) {
+            TestReply preview = up(ci, "pr-1", 1, MANIFEST);
+            await(preview, "deployed");
+            TestClient developer =
+                    People.member(server, "cascade@example.com", "developer").console();
+
+            assertThat(developer
+                            .key("cascade-by-developer")
+                            .post(shop.app() + "/deletion", Json.object())
+                            .code())
+                    .isEqualTo("protected_env");
+            assertThat(admin.get(shop.env()).status()).isEqualTo(200);
+            assertThat(admin.post(shop.app() + "/deletion", Json.object()).code())
+                    .isEmpty();
+
+            await(preview, "deleted");
+            TestNode.await(
+                    "no policy",
+                    () -> admin.get(shop.org() + "/preview-policies")
+                            .json()
+                            .path("items")
+                            .isEmpty());
+        }
     }
 }

@@ -2,7 +2,9 @@ package dev.vt.control.deploy.deletion;
 
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The resources that a cascade deletes. */
 record DeletionPlan(
@@ -11,7 +13,7 @@ record DeletionPlan(
     /** One deletion. The endpoint {@code <kind>s.delete} performs it. */
     @Schema.Ref("DeletionStep")
     record Step(
-            @Doc("The resource type, such as route, attachment, volume, env, app or project.")
+            @Doc("The resource type, such as route, attachment, volume, env, app, database or project.")
             String kind,
 
             @Schema.Id String id,
@@ -21,11 +23,25 @@ record DeletionPlan(
             String note,
 
             @Doc("Whether this is a protected environment, which prevents the cascade.")
-            boolean isProtected) {
+            boolean isProtected,
+
+            @Doc("Whether only an admin may delete it.") @OmitEmpty
+            boolean needsAdmin,
+
+            @Doc("Whether vt created it as a temporary copy, which needs no confirmation.") @OmitEmpty
+            boolean automatic,
+
+            @Nullable Obstacle obstacle) {
         Step(String kind, String id, String name, String note) {
-            this(kind, id, name, note, false);
+            this(kind, id, name, note, false, false, false, null);
         }
     }
+
+    /** Why a resource prevents the cascade. */
+    @Schema.Ref("DeletionObstacle")
+    record Obstacle(
+            String detail,
+            @Doc("The command that removes the obstacle.") String hint) {}
 
     DeletionPlan {
         steps = List.copyOf(steps);

@@ -21,6 +21,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,13 +42,16 @@ public final class ImageRetention implements Feature, Reconciler {
 
     private final ClusterDomain cluster;
     private final RegistryContent registry;
+    private final Function<Handle, Set<String>> databaseReleases;
 
     /** Whether the last run saw images of previews, which are freed soon after their instances have stopped. */
     private boolean previewImages;
 
-    public ImageRetention(ClusterDomain cluster, RegistryContent registry) {
+    public ImageRetention(
+            ClusterDomain cluster, RegistryContent registry, Function<Handle, Set<String>> databaseReleases) {
         this.cluster = cluster;
         this.registry = registry;
+        this.databaseReleases = databaseReleases;
     }
 
     @Override
@@ -79,8 +85,8 @@ public final class ImageRetention implements Feature, Reconciler {
         boolean enabled = config.keepReleases() > 0;
         Optional<Instant> start = start(cluster, config);
         boolean started = enabled && start.filter(now::isAfter).isPresent();
-        ImageUses uses = cluster.store.read(
-                handle -> ImageUses.read(handle, enabled ? config.keepReleases() : Integer.MAX_VALUE));
+        ImageUses uses = cluster.store.read(handle -> ImageUses.read(
+                handle, enabled ? config.keepReleases() : Integer.MAX_VALUE, databaseReleases.apply(handle)));
         // The margin allows for the clocks of the other servers, which remove the content independently.
         Instant restorableSince = now.minus(BlobUpkeep.GRACE_PERIOD).plus(PERIOD);
         List<Outcome> outcomes = new ArrayList<>();

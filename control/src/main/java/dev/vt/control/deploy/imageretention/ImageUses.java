@@ -16,18 +16,19 @@ import org.jdbi.v3.core.Handle;
 /**
  * What the cluster has done with images.
  *
- * @param needed the digests that are in use or belong to recent releases, in whichever repository
+ * @param needed the digests that are in use, are needed to restore a backup, or belong to recent releases, in whichever repository
  * @param released the images from which a release was ever created
  */
 record ImageUses(Set<String> needed, Set<Image> released) {
     /** An image in one org's repository. */
     record Image(String orgId, String path, String digest) {}
 
-    static ImageUses read(Handle handle, int keepReleases) {
+    static ImageUses read(Handle handle, int keepReleases, Set<String> databaseReleaseIds) {
         Set<String> releaseIds = new HashSet<>(Deploys.recentReleaseIds(handle, keepReleases));
         releaseIds.addAll(DesiredReleases.releaseIds(handle));
         releaseIds.addAll(Tasks.releaseIds(handle));
         releaseIds.addAll(Instances.releaseIds(handle));
+        releaseIds.addAll(databaseReleaseIds);
         Set<String> needed = new HashSet<>();
         Set<Image> released = new HashSet<>();
         for (Releases.ImageUse use : Releases.images(handle, keepReleases)) {

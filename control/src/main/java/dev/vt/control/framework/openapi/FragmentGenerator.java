@@ -55,8 +55,11 @@ public final class FragmentGenerator {
         if (request != null) {
             boolean patch = signature.kind() == Signature.Kind.MERGE_PATCH
                     || signature.kind() == Signature.Kind.START_MERGE_PATCH;
-            ObjectNode body = operation.putObject("requestBody").put("required", true);
-            body.set("content", content(patch ? schemas.mergePatch(request) : schemas.object(request)));
+            ObjectNode schema = patch ? schemas.mergePatch(request) : schemas.object(request);
+            boolean optional = signature.kind() == Signature.Kind.DELETE
+                    && schema.path("required").isEmpty();
+            ObjectNode body = operation.putObject("requestBody").put("required", !optional);
+            body.set("content", content(schema));
         }
         if (signature.kind() == Signature.Kind.UPLOAD) {
             operation.putObject("requestBody").put("required", true).set("content", binary());

@@ -1,12 +1,17 @@
 package dev.vt.control.postgres.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
+import dev.vt.control.apps.project.Project;
+import dev.vt.control.apps.project.Projects;
 import dev.vt.control.deploy.rollout.Deploys;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
+import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.http.RequestReader;
+import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
@@ -50,7 +55,10 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
             @Doc("The default is the region of the source.")
             @Text(max = 32, pattern = "^" + RegionName.PATTERN + "$")
             @Nullable
-            String region)
+            String region,
+
+            @Doc("The default is the project of the source. Required if that was deleted.") @Schema.Id("prj") @Nullable
+            String projectId)
             implements RequestReader.Rules {
         @Override
         public void check(Checks checks) {
@@ -104,6 +112,7 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
             Creation copy = Creation.copyOf(
                     services,
                     source,
+                    project(call, body, source),
                     body.name(),
                     new Database.Origin(source.id(), time, false, false, false),
                     guarded);
@@ -114,6 +123,26 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
             }
             DatabaseViews.audit(draft, call, source.id());
         });
+    }
+
+    private Project project(Call call, Restore body, Database source) {
+        Projects projects = new Projects(services.context().state());
+        if (body.projectId() != null) {
+            TokenBinding binding = call.caller().binding();
+            return projects.find(call.org(), body.projectId())
+                    .filter(found -> binding == null || binding.place(found.owner()) == TokenBinding.Place.INSIDE)
+                    .map(found -> projects.require(call.org(), found.id()))
+                    .orElseThrow(Refusals::notFound);
+        }
+        Project own = projects.find(call.org(), requireNonNull(source.row().projectId()))
+                .orElseThrow();
+        if (own.row().deleted()) {
+            throw DatabaseViews.refusal(
+                    ErrorCode.INVALID_ARGUMENT,
+                    "project " + own.name() + " was deleted, so the restored database needs another project",
+                    "vt postgres restore " + source.id() + " --as " + body.name() + " --project PROJECT");
+        }
+        return own;
     }
 
     private Optional<Instant> time(Call call, Restore body, Instant now) {

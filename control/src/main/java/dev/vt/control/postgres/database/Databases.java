@@ -18,6 +18,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads databases, and reads and writes their side records. Thread-safe. */
 public final class Databases extends ResourceQueries<Database> {
     private static final String OBSERVATION = "database_observation";
+    private static final String RETAINED = "id IN (SELECT key FROM log.side_records WHERE kind = ?)";
 
     /** SQL that a restored copy runs before clients can connect. It may set passwords, so it is encrypted. */
     private record Scrub(String sql) {}
@@ -82,8 +84,18 @@ public final class Databases extends ResourceQueries<Database> {
 
     /** Returns the deleted databases whose backups still exist. */
     public List<Database> deletedWithBackups() {
-        return select(
-                "deleted_at IS NOT NULL AND id IN (SELECT key FROM log.side_records WHERE kind = ?)", OBSERVATION);
+        return select("deleted_at IS NOT NULL AND " + RETAINED, OBSERVATION);
+    }
+
+    /** Returns the releases whose images a start or a restore needs, also for deleted databases that still have backups. */
+    public static Set<String> releaseIds(Handle handle) {
+        return handle.select("SELECT * FROM databases WHERE deleted_at IS NULL OR " + RETAINED, OBSERVATION)
+                .map((row, _) -> Database.of(row).spec().releaseId())
+                .set();
+    }
+
+    public List<Database> in(String projectId) {
+        return select("project_id = ? AND deleted_at IS NULL", projectId);
     }
 
     /** Returns the copies that are being restored from a database. */

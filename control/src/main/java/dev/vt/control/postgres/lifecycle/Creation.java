@@ -36,9 +36,16 @@ public record Creation(
     /** Returns the request for a copy with the source's project, image, sizes and region. */
     public static Creation copyOf(
             Services services, Database source, String name, Database.Origin origin, boolean guarded) {
+        Project project = new Projects(services.context().state())
+                .require(source.org(), requireNonNull(source.row().projectId()));
+        return copyOf(services, source, project, name, origin, guarded);
+    }
+
+    /** Returns the request for a copy in a given project. The source and its own project may be deleted. */
+    public static Creation copyOf(
+            Services services, Database source, Project project, String name, Database.Origin origin, boolean guarded) {
         return new Creation(
-                new Projects(services.context().state())
-                        .require(source.org(), requireNonNull(source.row().projectId())),
+                project,
                 name,
                 services.apps()
                         .releases

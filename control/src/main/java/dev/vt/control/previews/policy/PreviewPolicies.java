@@ -38,6 +38,11 @@ public final class PreviewPolicies extends ResourceQueries<PreviewPolicy> {
                         .withHint("vt preview enable")));
     }
 
+    /** Also true after previews were disabled, which leaves the environment in place. */
+    public boolean wasTemplate(String envId) {
+        return !select("env_id = ?", envId).isEmpty();
+    }
+
     /** Returns the policies whose template environment was deleted. */
     public List<PreviewPolicy> orphaned() {
         List<PreviewPolicy> all = select("deleted_at IS NULL");

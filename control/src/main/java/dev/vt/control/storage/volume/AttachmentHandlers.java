@@ -95,7 +95,7 @@ final class AttachmentHandlers {
                 call,
                 draft -> {
                     Env env = envs.require(call.org(), call.pathParameter("env_id"));
-                    Volume volume = visible(call.org(), env, Objects.requireNonNull(body.volumeId()));
+                    Volume volume = visible(call, env, Objects.requireNonNull(body.volumeId()));
                     draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
                             .id("env", env.id())
                             .id("volume", volume.id())
@@ -118,15 +118,22 @@ final class AttachmentHandlers {
                 reader(call));
     }
 
-    /** A volume of another environment, or outside the token's binding, is reported as not found. */
-    private Volume visible(OrgScope org, Env env, String volumeId) {
+    /**
+     * A volume of another environment, or outside the token's binding, is reported as not found. One that was restored or undeleted after
+     * its environment was deleted can be attached elsewhere.
+     */
+    private Volume visible(Call call, Env env, String volumeId) {
+        OrgScope org = call.org();
         Volume volume = volumes.find(org, volumeId).orElseThrow(Refusals::notFound);
         TokenBinding binding = org.binding();
-        boolean here =
-                volume.row().envId() == null || env.id().equals(volume.row().envId());
+        Optional<Env> other = Optional.ofNullable(volume.row().envId())
+                .filter(id -> !id.equals(env.id()))
+                .flatMap(id -> envs.find(org, id));
+        boolean here = other.isEmpty() || other.get().row().deleted();
         if (!here || (binding != null && binding.place(volume.owner()) != TokenBinding.Place.INSIDE)) {
             throw Refusals.notFound();
         }
+        other.ifPresent(deleted -> Protection.requireAdmin(call, deleted, "attaching its volume"));
         return volume;
     }
 
@@ -173,7 +180,7 @@ final class AttachmentHandlers {
                     Managed.requireUnmanaged(draft, env.key());
                     target(draft, env, old);
                     AttachmentDefinition was = old.definition();
-                    Volume volume = visible(call.org(), env, Objects.requireNonNull(body.volumeId()));
+                    Volume volume = visible(call, env, Objects.requireNonNull(body.volumeId()));
                     draft.id("volume", volume.id()).created();
                     if (volume.id().equals(was.volumeId())) {
                         return;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.testing.DeletedDatabases;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestNode;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class DeletionFeatureTest {
     @RegisterExtension
     static final TestServer server = new TestServer();
+
+    private static final String POSTGRES = "registry.test/postgres:17";
 
     private static final String WITH_VOLUME = """
             schema_version = "v1"
@@ -106,6 +109,81 @@ class DeletionFeatureTest {
 
         assertThat(shop.client().get(shop.env() + "/routes").json().path("items"))
                 .hasSize(1);
+    }
+
+    @Test
+    void onlyWhatWasConfirmedIsDeleted() {
+        Shop shop = Shop.on(server);
+        TestClient client = shop.client();
+        String deletion = project(shop) + "/deletion";
+        ObjectNode confirmed = Json.object();
+        confirmed.putArray("confirmed_ids").addAll(client.get(deletion).json().findValues("id"));
+        String added = client.post(shop.app() + "/envs", Json.object().put("name", "added"))
+                .id();
+
+        assertThat(client.post(deletion, confirmed).toString()).contains("plan_stale", "@added");
+        assertThat(client.get(shop.env()).status()).isEqualTo(200);
+
+        client.delete(shop.org() + "/envs/" + added);
+        client.delete(shop.env());
+        assertThat(kinds(client.post(deletion, confirmed).json().at("/receipt/changes")))
+                .containsExactly("app", "project");
+    }
+
+    @Test
+    void aProjectIsDeletedWithItsDatabasesUnlessAnotherProjectUsesThem() {
+        Shop shop = Shop.on(server);
+        TestClient client = shop.client();
+        String project = project(shop);
+        server.images().put(POSTGRES, "postgres");
+        ObjectNode request = Json.object()
+                .put("name", "main")
+                .put("image", POSTGRES)
+                .set("project_id", client.get(project).json().path("id"));
+        String database = shop.org() + "/databases/"
+                + client.post(shop.org() + "/databases", request).id();
+        String outside = database + "/attachments/" + shop.another("blog").envId();
+        client.put(database + "/attachments/" + shop.envId(), Json.object());
+        client.put(outside, Json.object());
+        String ownApp = client.get(shop.org() + "/apps?name=pg-main")
+                .json()
+                .at("/items/0/id")
+                .asText();
+
+        assertThat(cascade(client, shop.org() + "/apps/" + ownApp).toString()).contains("invalid_state", "vt postgres");
+        assertThat(cascade(client, project).toString()).contains("invalid_state", "vt postgres detach main");
+        assertThat(client.get(shop.env()).status()).isEqualTo(200);
+
+        client.delete(outside);
+        TestReply deleted = cascade(client, project);
+        assertThat(kinds(deleted.json().at("/receipt/changes")))
+                .as("%s", deleted)
+                .containsExactly("env", "app", "database", "project");
+        assertThat(client.get(database).json().path("status").asText()).isEqualTo("deleted");
+    }
+
+    @Test
+    void theBackupsOfADeletedProjectAreRestoredIntoAnother() {
+        Shop shop = Shop.on(server);
+        TestClient client = shop.client();
+        server.images().put(POSTGRES, "postgres");
+        String restore = DeletedDatabases.create(server, shop, POSTGRES) + "/restore";
+        assertThat(cascade(client, project(shop)).receiptStatus()).isEqualTo("applied");
+        String other = client.post(shop.org() + "/projects", Json.object().put("name", "other"))
+                .id();
+        ObjectNode request = Json.object().put("name", "back");
+
+        assertThat(client.post(restore, request).toString()).contains("invalid_argument", "--as back --project");
+        assertThat(client.post(restore, request.put("project_id", other))
+                        .resource()
+                        .path("project_id")
+                        .asText())
+                .isEqualTo(other);
+    }
+
+    private static String project(Shop shop) {
+        return shop.org() + "/projects/"
+                + shop.client().get(shop.app()).json().path("project_id").asText();
     }
 
     private static Shop withRoute(String hostname) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.registry.ReferencedBlobs;
+import dev.vt.control.testing.DeletedDatabases;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
@@ -88,6 +89,32 @@ class ImageRetentionTest {
             push("one");
             assertThat(rollBack(shop, last, first).status()).isEqualTo(202);
         }
+    }
+
+    @Test
+    void aDeletedDatabaseRetainsItsImageAsLongAsItsBackups() {
+        Shop shop = Shop.on(server);
+        push("postgres");
+        server.images().put("registry.test/acme/web:postgres", manifest("postgres"));
+        String database = DeletedDatabases.create(server, shop, "registry.test/acme/web:postgres");
+        release(shop, "one");
+        release(shop, "two");
+
+        server.advance(PAST_GRACE);
+        keepReleases(1);
+        TestNode.await("announced", () -> conditions().contains("images_expiring"));
+        server.advance(PAST_GRACE);
+        keepReleases(1);
+        TestNode.await("freed", () -> !isStored("one"));
+        assertThat(isStored("postgres")).isTrue();
+
+        server.advance(Duration.ofDays(6));
+        keepReleases(1);
+        TestNode.await(
+                "the backups expired",
+                () -> !shop.client().get(database).json().path("backup").has("restorable_until"));
+        keepReleases(1);
+        TestNode.await("its image is freed", () -> !isStored("postgres"));
     }
 
     private static TestReply rollBack(Shop shop, String deployId, String releaseId) {

@@ -610,4 +610,48 @@ class VolumeJobHandlersTest {
         assertThat(reply.status()).as(reply.toString()).isEqualTo(200);
         return reply.json().path("items");
     }
+
+    @Test
+    void theBackupOfADeletedEnvironmentCanBeAttachedToAnother() {
+        store();
+        TestClient client = shop.client();
+        Shop old = shop.another("old");
+        volume = client.post(
+                        shop.org() + "/volumes",
+                        Json.object()
+                                .put("name", "owned")
+                                .put("size_bytes", 2 * GIB)
+                                .put("env_id", old.envId())
+                                .put("backup_enabled", false))
+                .id();
+        await("created", () -> get("/volumes/" + volume).path("status").asText().equals("available"));
+        String backup = backup().id();
+        await("its snapshot", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
+        finish(job(VolumeJob.Kind.SNAPSHOT).orElseThrow().jobId(), "succeeded", "");
+        finish(planned(backup).jobId(), "succeeded", "");
+        shop.confirmNone();
+        shop.deployed("web", Shop.MANIFEST);
+        ObjectNode attachment = Json.object()
+                .put("volume_id", volume)
+                .put("process_type", "web")
+                .put("mount_path", "/data");
+        assertThat(client.post(shop.env() + "/attachments", attachment).code()).isEqualTo("not_found");
+        client.patch(old.env(), Json.object().put("protected", true));
+        assertThat(client.delete(shop.org() + "/volumes/" + volume).code()).isEmpty();
+        assertThat(client.delete(old.env()).code()).isEmpty();
+        assertThat(client.delete(old.app()).code()).isEmpty();
+
+        TestReply restore = client.post(shop.org() + "/restores", Json.object().put("backup_id", backup));
+        finish(planned(restore.id()).jobId(), "succeeded", "");
+
+        attachment.set("volume_id", restore.resource().path("new_volume_id"));
+        TestClient developer =
+                People.member(server, "dev@example.com", "developer").console();
+        assertThat(developer
+                        .key("attach-by-developer")
+                        .post(shop.env() + "/attachments", attachment)
+                        .code())
+                .isEqualTo("protected_env");
+        assertThat(client.post(shop.env() + "/attachments", attachment).code()).isEmpty();
+    }
 }
