@@ -43,6 +43,9 @@ export function Approvals({ context }: EnvProps) {
 
 function Decide({ context, approval: { id, org_id, request } }: EnvProps & { approval: Schema<'DeployApproval'> }) {
   const own = useSession().caller.actor_id === request.by.id;
+  const verbs: ('approve' | 'override')[] = own ? [] : ['approve'];
+  // An admin who issued a service principal's credential cannot approve its request.
+  if (own || request.by.id.startsWith('sp_')) verbs.push('override');
   const decide = (verb: 'approve' | 'override' | 'reject', reason: string, key: string) =>
     send(
       'post',
@@ -52,26 +55,31 @@ function Decide({ context, approval: { id, org_id, request } }: EnvProps & { app
     );
   return (
     <div class="row">
-      <Action
-        small
-        wide
-        needs="admin"
-        label={own ? 'Override' : 'Approve'}
-        danger={own}
-        description={own ? 'This deploys without approval and raises an alert.' : 'This starts the deploy.'}
-        fields={{ reason: { label: 'Reason', required: own } }}
-        preview={() => (
-          <div class="diff plan">
-            {request.changes.map((line) => (
-              <div key={line} class="same">
-                {line}
-              </div>
-            ))}
-          </div>
-        )}
-        run={({ reason }, key) => decide(own ? 'override' : 'approve', reason, key)}
-        onDone={({ resource }) => resource?.deploy_id && navigate(envHref(context, `/deploys/${resource.deploy_id}`))}
-      />
+      {verbs.map((verb) => (
+        <Action
+          key={verb}
+          small
+          wide
+          needs="admin"
+          label={verb === 'override' ? 'Override' : 'Approve'}
+          danger={verb === 'override'}
+          description={
+            verb === 'override' ? 'This deploys without approval and raises an alert.' : 'This starts the deploy.'
+          }
+          fields={{ reason: { label: 'Reason', required: verb === 'override' } }}
+          preview={() => (
+            <div class="diff plan">
+              {request.changes.map((line) => (
+                <div key={line} class="same">
+                  {line}
+                </div>
+              ))}
+            </div>
+          )}
+          run={({ reason }, key) => decide(verb, reason, key)}
+          onDone={({ resource }) => resource?.deploy_id && navigate(envHref(context, `/deploys/${resource.deploy_id}`))}
+        />
+      ))}
       <Action
         small
         needs={own ? undefined : 'admin'}

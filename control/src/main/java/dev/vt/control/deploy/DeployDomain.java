@@ -6,6 +6,7 @@ import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.compute.instance.DeployLookup;
 import dev.vt.control.compute.policy.SchedulerSettings;
 import dev.vt.control.deploy.approval.ApprovalFeature;
+import dev.vt.control.deploy.approval.Approvals;
 import dev.vt.control.deploy.imageretention.ImageRetention;
 import dev.vt.control.deploy.launch.LaunchFeature;
 import dev.vt.control.deploy.progress.OpenDeploys;
@@ -51,8 +52,14 @@ public final class DeployDomain {
                 deploys);
     }
 
-    public static DeployPolicy policy(AppsDomain apps) {
-        return new DeployPolicy(apps.policies, apps.registries::isBuiltIn, apps.apps, apps.envs, apps.desired);
+    public static DeployPolicy policy(ServerContext context, AppsDomain apps) {
+        return new DeployPolicy(
+                apps.policies,
+                apps.registries::isBuiltIn,
+                apps.apps,
+                apps.envs,
+                apps.desired,
+                new Approvals(context)::limitedDeploys);
     }
 
     public static DeployFeature deploys(
@@ -83,7 +90,7 @@ public final class DeployDomain {
                 compute.tasks,
                 apps.images,
                 apps.registryContent,
-                policy(apps),
+                policy(context, apps),
                 context.system(),
                 new DeployTelemetry(
                         cluster.store,

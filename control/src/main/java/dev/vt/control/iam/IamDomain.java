@@ -1,6 +1,7 @@
 package dev.vt.control.iam;
 
 import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Gate;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -72,6 +73,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Wires the identity and access domain. */
@@ -154,10 +156,10 @@ public final class IamDomain {
     }
 
     /** Creates the gate that authenticates and authorizes every API call. */
-    public Gate gate(CredentialChanges changes) {
+    public Gate gate(CredentialChanges changes, Consumer<Call> managed) {
         return new Gatekeeper(
                 new CallerCache(authenticator, changes, context.clock()),
-                new Authorizer(new Owners(context.state()), directory, lastUses),
+                new Authorizer(new Owners(context.state()), directory, lastUses, managed),
                 limiter,
                 options.limits(),
                 denials,

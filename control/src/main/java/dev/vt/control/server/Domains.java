@@ -89,6 +89,7 @@ final class Domains {
     final SitesDomain sites;
     final AlertsDomain alerts;
     final BackupOverview backups;
+    final ManagedResources managed;
     final GrpcServer grpc;
     final BrowserCliFeature browserCli;
     final ContinuousBackupFeature continuousBackup;
@@ -159,6 +160,7 @@ final class Domains {
         cluster.store.guard(storage.recoveryHold::check);
         this.network = new NetworkDomain(cluster, fleet, apps, compute, Databases::processNames);
         this.sites = new SitesDomain(cluster, iam, apps, compute, network, options.siteHosts(), options.dataDir());
+        this.managed = new ManagedResources(cluster, storage.volumes, network.routes);
         this.backups = storage.backupOverview(sites.backupAdapter);
         this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());
         this.continuousBackup = continuousBackup(options);
@@ -208,7 +210,7 @@ final class Domains {
                 address -> Catalogue.of(options.dataDir()).replay(address)));
         all.add(continuousBackup);
         all.addAll(iam.features(cluster.store));
-        all.add(iam.policyFeature(DeployDomain.policy(apps)));
+        all.add(iam.policyFeature(DeployDomain.policy(cluster.context, apps)));
         all.addAll(fleet.features(
                 transport::isConnected,
                 List.of(compute.placement.tenants(), storage.tenants(), storage.diskTenants(), compute.vmTenants()),

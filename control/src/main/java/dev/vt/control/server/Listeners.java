@@ -64,7 +64,12 @@ final class Listeners {
     void serveHttp(ServerTls tls, CredentialChanges credentialChanges) {
         HttpOptions http = httpOptions(tls);
         Dispatcher calls = new Dispatcher(
-                http, domains.iam.gate(credentialChanges), cluster.store, group.role(), cluster.disk, options.clock());
+                http,
+                domains.iam.gate(credentialChanges, domains.managed::check),
+                cluster.store,
+                group.role(),
+                cluster.disk,
+                options.clock());
         started.accept(calls);
         dispatcher = calls;
         started.accept(domains.apps.registry.start());

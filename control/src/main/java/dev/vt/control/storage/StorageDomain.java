@@ -186,7 +186,6 @@ public final class StorageDomain {
                         mutations,
                         system,
                         state,
-                        apps.envs,
                         volumes,
                         jobs,
                         volume.replacement(),

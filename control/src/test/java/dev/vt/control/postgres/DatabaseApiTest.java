@@ -97,7 +97,7 @@ class DatabaseApiTest {
     void theAppOfADatabaseCannotBeChangedDirectly() {
         Shop shop = Shop.on(server);
         TestClient client = shop.client();
-        create(shop, "main");
+        client.put(attachment(shop, create(shop, "main").id()), Json.object());
         String app = shop.org() + "/apps/"
                 + client.get(shop.org() + "/apps?name=pg-main")
                         .json()
@@ -110,6 +110,10 @@ class DatabaseApiTest {
                         client.patch(app, Json.object().put("name", "other")),
                         client.patch(env, Json.object().put("protected", false)),
                         client.post(env + "/secrets/confirm-none", Json.object()),
+                        client.post(env + "/routes", Json.parse("""
+        {"kind": "tcp_raw", "listen_port": 25432, "target": {"process_type": "postgres", "port": 5432}}""")),
+                        client.delete(shop.org() + "/network-policies/"
+                                + policies(shop).at("/0/id").asText()),
                         client.delete(env)))
                 .allSatisfy(reply -> assertThat(reply.toString()).contains("invalid_state", "vt postgres"));
         assertThat(client.patch(env, Json.object().put("log_days", 30)).status())

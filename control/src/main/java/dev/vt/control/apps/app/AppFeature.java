@@ -11,7 +11,6 @@ import dev.vt.control.framework.json.Schema.Name;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.Draft;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
 import java.util.List;
@@ -71,7 +70,6 @@ public final class AppFeature extends ResourceFeature<App, AppEvent> {
     private void onUpdate(Call call, Draft draft, App app, Settings wanted) {
         if (!wanted.name().equals(app.name())) {
             authorizeRename.accept(call, app.id());
-            Managed.requireUnmanaged(draft, app.key());
         }
         edit(draft, app)
                 .rename(wanted.name())

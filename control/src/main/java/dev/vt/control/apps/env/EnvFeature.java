@@ -14,7 +14,6 @@ import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.ShortName;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Edit;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.iam.audit.Audit;
@@ -115,9 +114,6 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
 
     private void onUpdate(Call call, Draft draft, Env env, Settings wanted) {
         authorizeUpdate(call, env, wanted);
-        if (!wanted.guarded() || !wanted.name().equals(env.name())) {
-            Managed.requireUnmanaged(draft, env.key());
-        }
         Edit<EnvEvent> edit = edit(draft, env).rename(wanted.name());
         edit.update(new EnvEvent.Updated(
                 changed(env.name(), wanted.name()),
@@ -156,7 +152,6 @@ public final class EnvFeature extends ResourceFeature<Env, EnvEvent> {
 
     private void onDelete(Call call, Draft draft, Env env) {
         Protection.requireAdmin(call, env, "deleting");
-        Managed.requireUnmanaged(draft, env.key());
         Envs.delete(draft, env);
     }
 }

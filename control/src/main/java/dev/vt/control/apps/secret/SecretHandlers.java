@@ -21,7 +21,6 @@ import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
@@ -457,7 +456,6 @@ final class SecretHandlers {
 
     private void attempt(
             Draft draft, Call call, Env env, SecretBundle content, Function<String, SecretCommand> command) {
-        Managed.requireUnmanaged(draft, env.key());
         writer.write(draft, env, content, command)
                 .ifPresent(
                         bundleId -> Audit.allowed(draft, call, call.endpoint().operation(), bundleId));

@@ -24,6 +24,7 @@ import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.iam.audit.Audit;
+import dev.vt.control.iam.principal.CredentialIssuers;
 import dev.vt.control.iam.user.User;
 import dev.vt.control.iam.user.Users;
 import dev.vt.kernel.ErrorCode;
@@ -33,6 +34,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the endpoints that request, approve, reject and override deploys. */
@@ -43,6 +45,7 @@ public final class ApprovalFeature extends ResourceFeature<DeployApproval, Appro
 
     private static final Duration LIFE = Duration.ofDays(1);
     private static final int MAX_PENDING = 20;
+    private static final String DESTRUCTIVE = " (destructive)";
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/deploy-approvals";
     private static final String ITEM = "/v1/orgs/{org_id}/deploy-approvals/{deploy_approval_id}";
     private static final Access READ = Access.org("envs:read");
@@ -119,7 +122,7 @@ public final class ApprovalFeature extends ResourceFeature<DeployApproval, Appro
         Optional<DeployApproval> same = pending.stream()
                 .filter(each -> each.request().deploy().equals(proposal)
                         && each.request().by().equals(by)
-                        && each.request().changes().equals(changes))
+                        && sameReleases(each.request().changes(), changes))
                 .findFirst();
         if (same.isPresent()) {
             draft.id(name(), same.get().id()).resource(same.get().id());
@@ -147,27 +150,69 @@ public final class ApprovalFeature extends ResourceFeature<DeployApproval, Appro
             draft.resource(approval.id());
             return;
         }
+        if (decision == Status.APPROVED) {
+            requireSecondPerson(caller, approval);
+        }
         String deployId = null;
         if (decision != Status.REJECTED) {
             Env env = envs.require(
                     call.org(), Objects.requireNonNull(approval.row().envId()));
-            // The hash omits the release that is replaced, so it would let an old request undo a newer deploy.
-            if (!changes(env, approval.request().deploy())
-                    .equals(approval.request().changes())) {
-                throw new ProblemException(
-                        Problem.of(ErrorCode.PLAN_STALE, "the environment has changed since this deploy was requested")
-                                .withHint("reject the request, and ask for a new one: vt deploys approvals reject "
-                                        + approval.id()));
-            }
             deployId = deploys.start(
                             draft,
                             env,
-                            approval.request().deploy(),
+                            current(env, approval),
                             caller.administers(call.org().orgId()))
                     .orElse(null);
         }
         edit(draft, approval).update(new ApprovalEvent.Decided(decision, person(call), reason, deployId));
         Audit.allowed(draft, call, call.endpoint().operation(), approval.id());
+    }
+
+    private void requireSecondPerson(Caller caller, DeployApproval pending) {
+        String requester = pending.request().by().id();
+        if (new CredentialIssuers(state)
+                .of(requester, pending.row().lastEventId(), pending.row().createdAt())
+                .contains(caller.actor().id())) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.FORBIDDEN,
+                            "you issued a credential of the service principal " + requester
+                                    + ", so you cannot approve its deploy")
+                    .withHint("ask another admin to run: vt deploys approvals approve " + pending.id()));
+        }
+    }
+
+    /** Returns what the consent to a pending request starts now. */
+    private Proposal current(Env env, DeployApproval pending) {
+        DeployApproval.Request request = pending.request();
+        List<String> changes = changes(env, request.deploy());
+        Proposal now = deploys.replanned(env, request.deploy());
+        boolean valid = (now.equals(request.deploy()) && sameReleases(request.changes(), changes))
+                || (approvals.onlyRolledBackSince(pending)
+                        && removals(request.changes()).containsAll(removals(changes)));
+        if (!valid) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.PLAN_STALE, "the environment has changed since this deploy was requested")
+                            .withHint("reject the request, and ask for a new one: vt deploys approvals reject "
+                                    + pending.id()));
+        }
+        return now;
+    }
+
+    /** The hash omits the release that is replaced, so on its own it would let an old request undo a newer deploy. */
+    private static boolean sameReleases(List<String> lines, List<String> others) {
+        Predicate<String> release = line -> line.matches("\\w+ release .*");
+        return lines.stream()
+                .filter(release)
+                .toList()
+                .equals(others.stream().filter(release).toList());
+    }
+
+    /** Returns the destructive lines without their summaries. */
+    private static List<String> removals(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.endsWith(DESTRUCTIVE))
+                .map(line -> line.replaceFirst(": .*", ""))
+                .toList();
     }
 
     private List<String> changes(Env env, Proposal proposal) {
@@ -179,7 +224,7 @@ public final class ApprovalFeature extends ResourceFeature<DeployApproval, Appro
     private static String line(Change change) {
         return change.op() + " " + change.kind() + " " + change.name()
                 + (change.summary().isEmpty() ? "" : ": " + change.summary())
-                + (change.destructive() ? " (destructive)" : "");
+                + (change.destructive() ? DESTRUCTIVE : "");
     }
 
     private DeployApproval.Person person(Call call) {

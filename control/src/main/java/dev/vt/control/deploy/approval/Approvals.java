@@ -1,7 +1,10 @@
 package dev.vt.control.deploy.approval;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.overview.Subject;
+import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ResourceQueries;
@@ -11,12 +14,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 
 /** Finds the approvals that need attention, and expires old requests on the leader. Thread-safe. */
-final class Approvals extends ResourceQueries<DeployApproval> implements Reconciler {
+public final class Approvals extends ResourceQueries<DeployApproval> implements Reconciler {
     private final ServerContext context;
 
-    Approvals(ServerContext context) {
+    public Approvals(ServerContext context) {
         super(context.state(), DeployApproval.TYPE);
         this.context = context;
     }
@@ -25,6 +31,31 @@ final class Approvals extends ResourceQueries<DeployApproval> implements Reconci
         return select("status = 'pending' AND env_id = ?", envId).stream()
                 .filter(approval -> approval.statusAt(now) == DeployApproval.Status.PENDING)
                 .toList();
+    }
+
+    /** Returns the releases that await a decision. */
+    public static List<String> releaseIds(Handle handle) {
+        return handle.createQuery("SELECT * FROM deploy_approvals WHERE status = 'pending'")
+                .map((row, _) -> DeployApproval.of(row).request().deploy().releaseId())
+                .list();
+    }
+
+    /** Returns the ids of the deploys that were approved only for the process types that they name. */
+    public Set<String> limitedDeploys(String envId) {
+        return select("status IN ('approved', 'overridden') AND env_id = ? AND deploy_id IS NOT NULL", envId).stream()
+                .filter(approval -> !approval.request().deploy().processTypes().isEmpty())
+                .map(approval -> requireNonNull(approval.deployId()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether vt has rolled the environment back since a pending request, and no user has deployed to it or changed its settings. */
+    boolean onlyRolledBackSince(DeployApproval pending) {
+        AggregateRow row = pending.row();
+        return state.read(handle -> handle.select("""
+                SELECT coalesce(bool_and(actor_type = 'system'), false) FROM log.events
+                WHERE org_id = ? AND event_id > ? AND env_id = ? AND event_type IN ('deploy.created', 'env.updated')""", row.orgId(), row.lastEventId(), row.envId())
+                .mapTo(Boolean.class)
+                .one());
     }
 
     /** As problems, requests and overrides reach the org's alert channels. */

@@ -3,7 +3,7 @@
  * the deploy, so an approval cannot be used twice or for another plan.
  *
  * <pre>
- * pending ─► approved     by an admin other than the requester
+ * pending ─► approved     by an admin other than the requester and the issuers of its credentials
  *         ─► overridden   by any admin, with a reason; raises an alert
  *         ─► rejected     by an admin or the requester
  *         ─► expired      after a day

@@ -6,6 +6,7 @@ import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.compute.task.Tasks;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vm.state.VmImage;
+import dev.vt.control.deploy.approval.Approvals;
 import dev.vt.control.deploy.rollout.Deploys;
 import dev.vt.control.storage.vmbackup.VmBackups;
 import dev.vt.images.ImageReference;
@@ -25,6 +26,7 @@ record ImageUses(Set<String> needed, Set<Image> released) {
 
     static ImageUses read(Handle handle, int keepReleases, Set<String> databaseReleaseIds) {
         Set<String> releaseIds = new HashSet<>(Deploys.recentReleaseIds(handle, keepReleases));
+        releaseIds.addAll(Approvals.releaseIds(handle));
         releaseIds.addAll(DesiredReleases.releaseIds(handle));
         releaseIds.addAll(Tasks.releaseIds(handle));
         releaseIds.addAll(Instances.releaseIds(handle));

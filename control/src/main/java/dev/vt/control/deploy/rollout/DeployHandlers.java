@@ -18,7 +18,6 @@ import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.ListQuery;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
@@ -178,7 +177,6 @@ final class DeployHandlers {
                     Env env = env(call);
                     Release release = releases.require(call.org(), releaseId);
                     requireSameApp(env, release);
-                    Managed.requireUnmanaged(draft, env.key());
                     writer.start(
                             draft,
                             env,

@@ -64,7 +64,17 @@ final class DeployPlanner {
             SortedMap<String, DesiredProcess> processes,
             SortedMap<String, Integer> scales,
             List<Route> managedRoutes,
-            VolumePlanner.Present volumes) {}
+            VolumePlanner.Present volumes) {
+        /** Omits what changes without a user's action. */
+        Present steady() {
+            SortedMap<String, Integer> fixed = new TreeMap<>(scales);
+            fixed.entrySet()
+                    .removeIf(scale -> scale.getValue() > 0
+                            && processes.get(scale.getKey()) instanceof DesiredProcess running
+                            && running.spec().scaling().autoscales());
+            return new Present(envId, desired, processes, fixed, managedRoutes, volumes);
+        }
+    }
 
     private final Target target;
     private final Present present;
@@ -110,8 +120,12 @@ final class DeployPlanner {
                 target.manifest(), present.volumes(), new VolumePlanner.Scope(sets, only.isEmpty(), rollback));
         changes.addAll(volumes.changes());
         List<RouteAction> routes = routes();
+        // The autoscaler must not invalidate a plan that awaits a confirmation or an approval.
+        Present steady = present.steady();
         return new DeployPlan(
-                hash(sets),
+                steady.equals(present)
+                        ? hash(sets)
+                        : plan(target, steady, only, rollback).hash(),
                 target.manifest().hash(),
                 changes,
                 List.copyOf(sets),

@@ -20,6 +20,8 @@ import dev.vt.kernel.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -27,9 +29,15 @@ import java.util.stream.Stream;
  * Applies an org's policy to the deploys that users request. Thread-safe.
  *
  * @param builtIn whether a host is the built-in registry
+ * @param limitedDeploys by environment id, see {@link DeployHistory#limited}
  */
 public record DeployPolicy(
-        OrgPolicies policies, Predicate<RegistryHost> builtIn, Apps apps, Envs envs, DesiredReleases desired)
+        OrgPolicies policies,
+        Predicate<RegistryHost> builtIn,
+        Apps apps,
+        Envs envs,
+        DesiredReleases desired,
+        Function<String, Set<String>> limitedDeploys)
         implements Violation.Source {
     boolean needsApproval(Env env) {
         return env.guarded() && of(env).requireDeployApproval();

@@ -53,8 +53,8 @@ final class DeployWriter {
             boolean admin,
             boolean orgAdmin,
             Origin origin) {
-        static Request byServer(String kind, boolean allowDestructive) {
-            return new Request(kind, Set.of(), null, allowDestructive, true, true, Origin.SERVER);
+        static Request automaticRollback(Set<String> only) {
+            return new Request("rollback", only, null, true, true, true, Origin.SERVER);
         }
     }
 
@@ -106,7 +106,7 @@ final class DeployWriter {
         return plan(env, release, only, false);
     }
 
-    private DeployPlan plan(Env env, Release release, Set<String> only, boolean rollback) {
+    DeployPlan plan(Env env, Release release, Set<String> only, boolean rollback) {
         if (release.row().envId() instanceof String owner && !owner.equals(env.id())) {
             throw new ProblemException(Problem.of(
                             ErrorCode.INVALID_ARGUMENT,
@@ -163,6 +163,11 @@ final class DeployWriter {
         return plan.withWarnings(regions.warnings(env.id(), running));
     }
 
+    DeployHistory history(Env env) {
+        return new DeployHistory(
+                env.name(), deploys.succeeded(env.id()), policy.limitedDeploys().apply(env.id()));
+    }
+
     boolean needsApproval(Env env) {
         return policy.needsApproval(env);
     }
@@ -197,14 +202,14 @@ final class DeployWriter {
 
     /** Adds a deploy or rollback to the draft, and returns its id. Empty if it is refused or changes nothing. */
     Optional<String> start(Draft draft, Env env, Release release, Request request) {
-        // No policy may delay the return to a release that has run here.
+        DeployPlan plan = plan(env, release, request.only(), request.kind().equals("rollback"));
+        // No policy may delay the return to what has run here.
         boolean exempt = request.origin() == Origin.SERVER
-                || (request.kind().equals("rollback") && deploys.hasSucceeded(env.id(), release.id()));
+                || (request.kind().equals("rollback") && history(env).covers(release, plan));
         if (!exempt) {
             policy.requireAllowed(Objects.requireNonNull(env.row().orgId()), release.images());
         }
         boolean needsApproval = !exempt && request.origin() == Origin.USER && policy.needsApproval(env);
-        DeployPlan plan = plan(env, release, request.only(), request.kind().equals("rollback"));
         Optional<Deploy> newest = deploys.newest(env.id());
         DeployDecider.Facts facts = new DeployDecider.Facts(
                 env.name(),

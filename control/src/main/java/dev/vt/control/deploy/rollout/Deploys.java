@@ -79,13 +79,12 @@ public final class Deploys {
                 .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
     }
 
-    boolean hasSucceeded(String envId, String releaseId) {
+    /** Returns the successful deploys of an environment, newest first. */
+    List<Deploy> succeeded(String envId) {
         return state.read(handle -> handle.select(
-                        "SELECT EXISTS (SELECT 1 FROM deploys WHERE env_id = ? AND release_id = ? AND status = 'succeeded')",
-                        envId,
-                        releaseId)
-                .mapTo(Boolean.class)
-                .one());
+                        "SELECT * FROM deploys WHERE env_id = ? AND status = 'succeeded' ORDER BY id DESC", envId)
+                .map((row, _) -> Deploy.of(row))
+                .list());
     }
 
     public Optional<Deploy> newest(String envId) {

@@ -6,7 +6,6 @@ import dev.vt.control.apps.release.Releases;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.List;
@@ -32,7 +31,6 @@ public final class ReviewedDeploys {
         if (!policy.needsApproval(env)) {
             draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "a deploy to " + env.name() + " needs no approval"));
         }
-        Managed.requireUnmanaged(draft, env.key());
         draft.rehearse(trial -> start(trial, env, proposal, true));
     }
 
@@ -40,6 +38,12 @@ public final class ReviewedDeploys {
         return writer.plan(env, release(env, proposal), Set.copyOf(proposal.processTypes())).changes().stream()
                 .filter(change -> !change.op().equals("same"))
                 .toList();
+    }
+
+    /** Returns the proposal with the hash of its current plan. */
+    public Proposal replanned(Env env, Proposal proposal) {
+        DeployPlan plan = writer.plan(env, release(env, proposal), Set.copyOf(proposal.processTypes()));
+        return new Proposal(proposal.releaseId(), proposal.processTypes(), plan.hash(), proposal.allowDestructive());
     }
 
     /** Adds the deploy with an admin's permissions, and returns its id. Empty if it is refused or changes nothing. */

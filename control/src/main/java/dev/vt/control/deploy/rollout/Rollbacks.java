@@ -6,11 +6,11 @@ import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.Draft;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Rolls back to an earlier release, on a user's request or for {@code auto_rollback}. Thread-safe. */
@@ -29,11 +29,28 @@ final class Rollbacks {
 
     /**
      * Adds an automatic rollback of a failed deploy to the draft, targeting the release of the last successful deploy.
+     * Where deploys need approval, it gives no process a release that was approved only for others.
      *
      * @throws ProblemException {@code invalid_state} if there is none
      */
     void automatic(Draft draft, Deploy failed) {
-        start(draft, failed, null, DeployWriter.Request.byServer("rollback", true));
+        OrgScope org = new OrgScope(Objects.requireNonNull(failed.row().orgId()));
+        Env env = envs.require(org, Objects.requireNonNull(failed.row().envId()));
+        if (!writer.needsApproval(env)) {
+            start(draft, failed, null, DeployWriter.Request.automaticRollback(Set.of()));
+            return;
+        }
+        DeployHistory history = writer.history(env);
+        history.releaseIdsBesides(failed.releaseId())
+                .map(id -> releases.require(org, id))
+                .filter(release -> history.ranCompletely(release) || history.ran(release, failed.processTypes()))
+                .findFirst()
+                .ifPresent(release -> writer.start(
+                        draft,
+                        env,
+                        release,
+                        DeployWriter.Request.automaticRollback(
+                                history.ranCompletely(release) ? Set.of() : Set.copyOf(failed.processTypes()))));
     }
 
     void start(Draft draft, Deploy from, @Nullable String releaseId, DeployWriter.Request request) {
@@ -49,7 +66,31 @@ final class Rollbacks {
                 : releaseId;
         Release release = releases.require(org, to);
         DeployHandlers.requireSameApp(env, release);
-        Managed.requireUnmanaged(draft, env.key());
+        if (writer.needsApproval(env)) {
+            offerApprovedRelease(draft, org, env, from, release);
+        }
         writer.start(draft, env, release, request);
+    }
+
+    /** Words the refusal of a rollback that needs an approval, if another one could start immediately. */
+    private void offerApprovedRelease(Draft draft, OrgScope org, Env env, Deploy from, Release release) {
+        DeployHistory history = writer.history(env);
+        if (history.ranCompletely(release)) {
+            return;
+        }
+        DeployPlan plan = writer.plan(env, release, Set.of(), true);
+        if (plan.isEmpty() || history.covers(release, plan)) {
+            return;
+        }
+        history.releaseIdsBesides(from.releaseId())
+                .map(id -> releases.require(org, id))
+                .filter(history::ranCompletely)
+                .findFirst()
+                .ifPresent(other -> draft.refuse(Problem.of(
+                                ErrorCode.APPROVAL_REQUIRED,
+                                "v" + release.number() + " has never run completely in " + env.name()
+                                        + ", so it needs an approved deploy; v" + other.number() + " needs none")
+                        .withHint("vt rollback --to v" + other.number() + " --app "
+                                + env.row().appId() + " --env " + env.name())));
     }
 }

@@ -65,7 +65,7 @@ public interface Gate {
     @Nullable
     Caller admit(AccessRequest accessRequest, Map<String, String> answerHeaders);
 
-    /** Throws {@link ProblemException} if the query or the body of an admitted call names a resource outside the caller's grants. */
+    /** Throws {@link ProblemException} if an admitted call names a resource outside the caller's grants, or would change one that vt manages. */
     void checkReferences(Call call);
 
     /**

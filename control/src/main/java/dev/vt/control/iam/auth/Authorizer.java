@@ -12,17 +12,21 @@ import dev.vt.kernel.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Applies {@link Permissions} to requests: looks up the resources that they name, and records which access was used. Thread-safe. */
 public final class Authorizer {
     private final Owners owners;
     private final ResourceDirectory directory;
     private final LastUses uses;
+    private final Consumer<Call> managed;
 
-    public Authorizer(Owners owners, ResourceDirectory directory, LastUses uses) {
+    /** @param managed throws if a call would change a resource that vt manages */
+    public Authorizer(Owners owners, ResourceDirectory directory, LastUses uses, Consumer<Call> managed) {
         this.owners = owners;
         this.directory = directory;
         this.uses = uses;
+        this.managed = managed;
     }
 
     Optional<Problem> refusal(Gate.AccessRequest request, Caller caller) {
@@ -57,6 +61,7 @@ public final class Authorizer {
                 && !call.org().reach().isWholeOrg()) {
             GrantPermissions.checkReferences(call, scope, id -> locate(call.caller(), id));
         }
+        managed.accept(call);
     }
 
     /** The site of a resource matters only for grants, so other callers save that query. */

@@ -2,14 +2,10 @@ package dev.vt.control.iam.auth;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.HeldGrant;
-import dev.vt.control.framework.http.HttpMethod;
 import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Reach;
@@ -18,25 +14,14 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Ids;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Decides the requests of a caller who has grants in an org, but lacks the endpoint's scope on the whole org. Pure. */
 final class GrantPermissions {
-    private static final JsonFactory JSON = new JsonFactory();
-    private static final Pattern ID = Pattern.compile("[a-z]+_[0-9a-z]{26}");
-
-    private static final int MAX_ID_FIELDS = 16;
-
-    private record Reference(String field, String id) {}
-
     private GrantPermissions() {}
 
     /** @param named the resources in the path, by id */
@@ -71,7 +56,7 @@ final class GrantPermissions {
             return;
         }
         OrgScope org = call.org();
-        List<Reference> references = references(call);
+        List<Reference> references = Reference.inQueryAndBody(call);
         Optional<String> parentField = GrantRules.parentField(call.endpoint());
         if (parentField.isPresent()
                 && references.stream().noneMatch(each -> each.field().equals(parentField.get()))) {
@@ -103,38 +88,6 @@ final class GrantPermissions {
                                 .map(HeldGrant::location)
                                 .toList())
                         .containsOrHasParent(id, location);
-    }
-
-    private static List<Reference> references(Call call) {
-        Stream<Reference> inQuery = call.endpoint().parameters().stream()
-                .flatMap(name -> call.parameters(name).stream().map(value -> new Reference("?" + name, value)));
-        List<Reference> inBody = call.endpoint().method() == HttpMethod.GET ? List.of() : idFields(call.bodyBytes());
-        return Stream.concat(inQuery, inBody.stream())
-                .filter(each -> ID.matcher(each.id()).matches())
-                .toList();
-    }
-
-    /** Reads the top-level fields named {@code *_id}. It builds no tree, because other fields may hold secrets. */
-    private static List<Reference> idFields(byte[] body) {
-        List<Reference> found = new ArrayList<>();
-        try (JsonParser parser = JSON.createParser(body)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) {
-                return found;
-            }
-            for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
-                if (parser.nextToken() == JsonToken.VALUE_STRING && field.endsWith("_id")) {
-                    found.add(new Reference(field, parser.getText()));
-                }
-                parser.skipChildren();
-                if (found.size() > MAX_ID_FIELDS) {
-                    throw new ProblemException(Problem.of(ErrorCode.INVALID_ARGUMENT, "the body has too many fields"));
-                }
-            }
-            return found;
-        } catch (IOException e) {
-            // The parser's message quotes the body.
-            throw new ProblemException(Problem.of(ErrorCode.INVALID_ARGUMENT, "the body is not valid JSON"));
-        }
     }
 
     private static Problem insufficient(String scope, String where) {

@@ -3,6 +3,7 @@ package dev.vt.control.network.ipv4;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.env.Protection;
 import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
@@ -137,6 +138,7 @@ final class Ipv4Handlers {
 
     private Env target(Draft draft, Call call) {
         Env env = env(call);
+        Protection.requireAdmin(call, env, "changing its IPv4 address");
         draft.target(env.key(), env.row().resourceVersion()).id("env", env.id()).resource(env.id());
         return env;
     }

@@ -62,6 +62,13 @@ public final class NetworkPolicies extends ResourceQueries<NetworkPolicy> {
                         .delete(new NetworkPolicyEvent.Deleted()));
     }
 
+    /** Returns the environment that a policy admits, if the policy exists and is for this port. */
+    public Optional<String> sourceOf(String id, int port) {
+        return select("id = ? AND port = ? AND deleted_at IS NULL", id, port).stream()
+                .findFirst()
+                .map(NetworkPolicy::fromEnvId);
+    }
+
     /** Returns the live policy with these environments and this port. */
     Optional<NetworkPolicy> find(String fromEnvId, String toEnvId, int port) {
         return state.read(handle -> handle.createQuery("""

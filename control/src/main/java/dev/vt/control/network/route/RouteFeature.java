@@ -184,6 +184,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
 
     private void onCreate(Call call, Draft draft, RouteRequest.Create body) {
         Env env = env(call);
+        Protection.requireAdmin(call, env, "creating a route");
         if (body.targetVmId() != null) {
             VmTargets.requireOperator(call);
         }
@@ -217,6 +218,9 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
             VmTargets.requireOperator(call);
         }
         RouteDefinition wanted = body.applyTo(current, changedTarget(env, current.target(), body));
+        if (!wanted.equals(current)) {
+            Protection.requireAdmin(call, env, "changing a route");
+        }
         HttpOptions before = current.optionsOrNone();
         HttpOptions after = wanted.optionsOrNone();
         boolean onlySwitches = body.options() != null && wanted.equals(current.with(before.withSwitchesOf(after)));
@@ -226,9 +230,6 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
             return;
         }
         HttpRouteChecks.checkOptions(wanted);
-        if (!before.equals(after)) {
-            Protection.requireAdmin(call, env, "changing the options of a route");
-        }
         RouteWriter writer = new RouteWriter(routes, draft, env, null);
         if (writer.update(route, wanted, facts(draft, env, wanted))) {
             draft.change(Change.update("route", route.id(), wanted.name(), "updated"));

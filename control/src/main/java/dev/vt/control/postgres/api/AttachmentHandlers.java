@@ -13,7 +13,6 @@ import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Edit;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.iam.auth.Permissions;
 import dev.vt.control.network.policy.NetworkPolicies;
 import dev.vt.control.postgres.database.Database;
@@ -49,13 +48,7 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         String variable = requireNonNullElse(body.variable(), DEFAULT_VARIABLE);
         return views.mutate(call, draft -> {
             Database database = views.changeable(call, "attaching");
-            if (database.isTemporary()) {
-                throw DatabaseViews.refusal(
-                        ErrorCode.INVALID_STATE,
-                        "database " + database.name() + " belongs to a preview and is deleted with it",
-                        "vt postgres list");
-            }
-            Env env = env(call, draft);
+            Env env = env(call);
             Optional<Database.Attachment> existing = database.clients().of(env.id());
             if (existing.isPresent() && !existing.get().variable().equals(variable)) {
                 throw DatabaseViews.refusal(
@@ -122,7 +115,7 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         return views.mutate(call, draft -> {
             Database database = views.find(call);
             views.authorize(call, database, "detaching");
-            Env env = env(call, draft);
+            Env env = env(call);
             database.clients().of(env.id()).ifPresent(attachment -> {
                 if (content(database, attachment) == Content.OWN) {
                     services.secrets().set(draft, env, attachment.variable(), null);
@@ -165,12 +158,11 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         Databases.edit(draft, to).append(new DatabaseEvent.AttachmentsChanged(new Database.Clients(moved, guarded)));
     }
 
-    private Env env(Call call, Draft draft) {
+    private Env env(Call call) {
 
         Env env = services.apps().envs.require(call.org(), call.pathParameter("env_id"));
         Permissions.requireScope(call, "secrets:write", env.owner());
         Protection.requireAdmin(call, env, "changing secrets");
-        Managed.requireUnmanaged(draft, env.key());
         return env;
     }
 

@@ -3,6 +3,7 @@ package dev.vt.control.postgres.database;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.crypto.masterkey.RecordVault;
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Draft;
@@ -76,6 +77,12 @@ public final class Databases extends ResourceQueries<Database> {
                 .filter(call, "name")
                 .filter(call, "project_id")
                 .rows(call, handle, (row, _) -> Database.of(row), Database::id));
+    }
+
+    /** Returns the database that runs as this app or environment. */
+    public Optional<Database> runningAs(OrgScope org, String id) {
+        return select("org_id = ? AND ? IN (own_app_id, own_env_id) AND deleted_at IS NULL", org.orgId(), id).stream()
+                .findFirst();
     }
 
     public List<Database> live() {

@@ -10,7 +10,6 @@ import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Edit;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.DatabaseKey;
@@ -82,8 +81,6 @@ public record Creation(
         String envId = Envs.createProtected(draft, app, Database.ENV);
         Release release =
                 services.apps().releases.create(draft, app, images, PostgresManifest.of(memoryBytes, diskBytes));
-        Managed.mark(draft, appId, edit.key());
-        Managed.mark(draft, envId, edit.key());
         services.databases()
                 .putKey(draft, id, DatabaseKey.generate(services.context().random()));
         Database.Spec spec = new Database.Spec(

@@ -15,7 +15,6 @@ import dev.vt.control.framework.http.Signature;
 import dev.vt.control.framework.http.Signature.Kind;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Edit;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.ResourceFeature;
 import dev.vt.control.framework.resource.SealedRecords;
 import dev.vt.control.framework.resource.ServerContext;
@@ -114,7 +113,6 @@ public final class PreviewPolicyFeature extends ResourceFeature<PreviewPolicy, P
     }
 
     private String enable(Draft draft, App app, PreviewPolicy.Settings settings) {
-        Managed.requireUnmanaged(draft, app.key());
         Optional<Env> existing = apps.envs.of(app.id()).stream()
                 .filter(env -> env.name().equals(PreviewManifest.TEMPLATE))
                 .findFirst();

@@ -5,6 +5,7 @@ import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,13 @@ public final class Previews extends ResourceQueries<Preview> {
 
     public Set<String> envIds() {
         return live().stream().map(Preview::envId).collect(Collectors.toSet());
+    }
+
+    /** Returns the name of the preview that owns an environment. */
+    public Optional<String> nameOf(String appId, String envId) {
+        return select("app_id = ? AND env_id = ? AND deleted_at IS NULL", appId, envId).stream()
+                .findFirst()
+                .map(Preview::name);
     }
 
     List<Preview> live() {

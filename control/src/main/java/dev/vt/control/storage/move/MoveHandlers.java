@@ -1,7 +1,5 @@
 package dev.vt.control.storage.move;
 
-import dev.vt.control.apps.env.Envs;
-import dev.vt.control.apps.env.Protection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
@@ -35,14 +33,12 @@ final class MoveHandlers {
 
     private final Mutations mutations;
     private final StateReader state;
-    private final Envs envs;
     private final Volumes volumes;
     private final Moves moves;
 
-    MoveHandlers(Mutations mutations, StateReader state, Envs envs, Volumes volumes, Moves moves) {
+    MoveHandlers(Mutations mutations, StateReader state, Volumes volumes, Moves moves) {
         this.mutations = mutations;
         this.state = state;
-        this.envs = envs;
         this.volumes = volumes;
         this.moves = moves;
     }
@@ -99,7 +95,8 @@ final class MoveHandlers {
                 call,
                 draft -> {
                     Move move = find(call);
-                    requireAdmin(call, move.row().envId());
+                    new VolumeProtection(state)
+                            .requireAdmin(call, move.created().volumeId(), "cancelling a move");
                     draft.id("move", move.id()).resource(move.id());
                     if (!move.running()) {
                         return;
@@ -115,13 +112,6 @@ final class MoveHandlers {
                     draft.change(Change.update("move", move.id(), move.id(), "cancelled"));
                 },
                 id -> moves.find(id).map(Move::json));
-    }
-
-    /** A move stops the process, so a protected environment requires an admin. */
-    private void requireAdmin(Call call, @Nullable String envId) {
-        if (envId != null) {
-            envs.find(call.org(), envId).ifPresent(env -> Protection.requireAdmin(call, env, "moving a volume"));
-        }
     }
 
     private Move find(Call call) {

@@ -1,6 +1,5 @@
 package dev.vt.control.storage.move;
 
-import dev.vt.control.apps.env.Envs;
 import dev.vt.control.compute.placement.GroupStatuses;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.overview.OverviewSource;
@@ -28,14 +27,13 @@ public final class VolumeMoveFeature implements Feature {
             Mutations mutations,
             SystemMutations system,
             StateReader state,
-            Envs envs,
             Volumes volumes,
             VolumeJobs jobs,
             VolumeReplacement replacement,
             GroupStatuses processes,
             Clock clock) {
         Moves moves = new Moves(state, volumes, jobs, replacement, processes, clock);
-        this.handlers = new MoveHandlers(mutations, state, envs, volumes, moves);
+        this.handlers = new MoveHandlers(mutations, state, volumes, moves);
         this.reconciler = new MoveReconciler(moves, system);
         this.overview = new MoveOverview(state, volumes, clock).sources();
     }

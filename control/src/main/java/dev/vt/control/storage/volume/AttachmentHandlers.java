@@ -14,7 +14,6 @@ import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
-import dev.vt.control.framework.resource.Managed;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
@@ -95,6 +94,7 @@ final class AttachmentHandlers {
                 call,
                 draft -> {
                     Env env = envs.require(call.org(), call.pathParameter("env_id"));
+                    Protection.requireAdmin(call, env, "attaching a volume");
                     Volume volume = visible(call, env, Objects.requireNonNull(body.volumeId()));
                     draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
                             .id("env", env.id())
@@ -145,7 +145,6 @@ final class AttachmentHandlers {
                     Attachment attachment = find(call);
                     Env env = env(call, attachment);
                     Protection.requireAdmin(call, env, "detaching a volume");
-                    Managed.requireUnmanaged(draft, env.key());
                     target(draft, env, attachment);
                     VolumeWriter writer =
                             new VolumeWriter(volumes, draft, call.org().orgId(), null);
@@ -177,7 +176,6 @@ final class AttachmentHandlers {
                     }
                     Env env = env(call, old);
                     Protection.requireAdmin(call, env, "replacing a volume");
-                    Managed.requireUnmanaged(draft, env.key());
                     target(draft, env, old);
                     AttachmentDefinition was = old.definition();
                     Volume volume = visible(call, env, Objects.requireNonNull(body.volumeId()));

@@ -4,6 +4,7 @@ import dev.vt.control.apps.desired.DesiredProcess;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.env.Protection;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
@@ -144,6 +145,7 @@ final class VolumeHandlers {
                 call,
                 draft -> {
                     Optional<Env> env = Optional.ofNullable(body.envId()).map(id -> envs.require(call.org(), id));
+                    env.ifPresent(found -> Protection.requireAdmin(call, found, "creating a volume"));
                     String id = draft.newId("vol");
                     env.ifPresent(found -> draft.require(
                                     new Precondition.Alive(found.key()),
@@ -274,6 +276,7 @@ final class VolumeHandlers {
                 call,
                 draft -> {
                     Volume volume = find(call);
+                    protection.requireAdmin(call, volume.id(), "growing a volume");
                     target(draft, volume);
                     VolumeWriter writer =
                             new VolumeWriter(volumes, draft, call.org().orgId(), null);
@@ -351,6 +354,7 @@ final class VolumeHandlers {
                 call,
                 draft -> {
                     Volume volume = find(call);
+                    protection.requireAdmin(call, volume.id(), "undeleting a volume");
                     target(draft, volume);
                     VolumeWriter writer =
                             new VolumeWriter(volumes, draft, call.org().orgId(), null);

@@ -153,7 +153,7 @@ public final class Volumes {
         return Volume.of(row, holder(handle, row.getString("id")));
     }
 
-    Optional<Attachment> attachment(OrgScope org, String id) {
+    public Optional<Attachment> attachment(OrgScope org, String id) {
         return state.read(handle -> handle.createQuery("SELECT * FROM attachments WHERE org_id = :org AND id = :id")
                 .bind("org", org.orgId())
                 .bind("id", id)

@@ -13,6 +13,7 @@ import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.storage.volume.Volume;
+import dev.vt.control.storage.volume.VolumeProtection;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.kernel.Problem;
 import java.util.List;
@@ -129,6 +130,9 @@ final class BackupHandlers {
                 call,
                 draft -> {
                     Backup backup = backup(call, Objects.requireNonNull(body.backupId()));
+                    // Any environment could attach the copy of a volume that belongs to the org.
+                    new VolumeProtection(state)
+                            .requireAdmin(call, backup.created().volumeId(), "restoring a backup");
                     String id = draft.newId("rst");
                     String name = Optional.ofNullable(body.newVolumeName())
                             .orElse("restored-" + backup.volumeName().replaceFirst("^(.{1,50}).*$", "$1") + "-"

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.registry.ReferencedBlobs;
+import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.iam.orgpolicy.OrgPolicy;
 import dev.vt.control.testing.DeletedDatabases;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestNode;
@@ -115,6 +117,31 @@ class ImageRetentionTest {
                 () -> !shop.client().get(database).json().path("backup").has("restorable_until"));
         keepReleases(1);
         TestNode.await("its image is freed", () -> !isStored("postgres"));
+    }
+
+    @Test
+    void aReleaseThatAwaitsApprovalRetainsItsImage() {
+        Shop shop = Shop.on(server);
+        shop.confirmNone();
+        shop.client().patch(shop.env(), Json.object().put("protected", true));
+        shop.client().put(shop.org() + "/policy", RecordJson.write(new OrgPolicy(false, false, 0, List.of(), true)));
+        ObjectNode body = Json.object().put("release_id", release(shop, "requested"));
+        release(shop, "unused");
+        release(shop, "newest");
+        server.advance(PAST_GRACE);
+        keepReleases(1);
+        TestNode.await("announced", () -> conditions().contains("images_expiring"));
+
+        server.advance(Duration.ofHours(13));
+        body.set(
+                "plan_hash",
+                shop.client().post(shop.env() + "/plan", body).json().path("plan_hash"));
+        assertThat(shop.client().post(shop.env() + "/deploy-approvals", body).status())
+                .isEqualTo(201);
+        server.advance(Duration.ofHours(13));
+        keepReleases(1);
+        TestNode.await("freed", () -> !isStored("unused"));
+        assertThat(isStored("requested")).isTrue();
     }
 
     private static TestReply rollBack(Shop shop, String deployId, String releaseId) {

@@ -164,7 +164,7 @@ final class GrantMatrix {
                         for (String field : operation
                                 .at("/requestBody/content")
                                 .valueStream()
-                                .flatMap(type -> idFields(type.path("schema"), ""))
+                                .flatMap(type -> idFields(server.control().openApi(), type.path("schema"), ""))
                                 .toList()) {
                             assertThat(field)
                                     .as("an id that the gate does not read, in " + endpoint.operation())
@@ -189,20 +189,19 @@ final class GrantMatrix {
     }
 
     /** Omits {@code upload_ids}, which are hashes. */
-    private Stream<String> idFields(JsonNode schema, String prefix) {
+    static Stream<String> idFields(JsonNode api, JsonNode schema, String prefix) {
         if (schema.has("$ref")) {
-            return idFields(
-                    server.control().openApi().at(schema.path("$ref").asText().substring(1)), prefix);
+            return idFields(api, api.at(schema.path("$ref").asText().substring(1)), prefix);
         }
         if (schema.has("items")) {
-            return idFields(schema.path("items"), prefix);
+            return idFields(api, schema.path("items"), prefix);
         }
         return schema.path("properties")
                 .propertyStream()
                 .filter(field -> !field.getKey().equals("upload_ids"))
                 .flatMap(field -> field.getKey().matches(".*_ids?")
                         ? Stream.of(prefix + field.getKey())
-                        : idFields(field.getValue(), prefix + field.getKey() + "."));
+                        : idFields(api, field.getValue(), prefix + field.getKey() + "."));
     }
 
     /** Returns the endpoints of the org that admit the guest. Checks that no other endpoint treats a guest differently from a member. */

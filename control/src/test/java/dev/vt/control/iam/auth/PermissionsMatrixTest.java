@@ -121,7 +121,7 @@ class PermissionsMatrixTest {
         assertGolden(GOLDEN, rows);
     }
 
-    private static void assertGolden(Path golden, Collection<String> rows) throws IOException {
+    static void assertGolden(Path golden, Collection<String> rows) throws IOException {
         String text = String.join("\n", rows) + "\n";
         if (Boolean.getBoolean("vt.golden.write")) {
             Files.writeString(golden, text);
@@ -454,13 +454,13 @@ class PermissionsMatrixTest {
         }
     }
 
-    private static ObjectNode granted(String instance) {
+    static ObjectNode granted(String instance) {
         ObjectNode payload = Json.object().put("instance_id", instance);
         payload.putArray("command").add("true");
         return payload.put("tty", false).put("expires_at", "2030-01-01T00:00:00Z");
     }
 
-    private static ObjectNode allocated(String release) {
+    static ObjectNode allocated(String release) {
         ObjectNode payload = Json.object()
                 .put("process_type", "web")
                 .put("node_id", "node_" + "1".repeat(26))
