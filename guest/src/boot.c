@@ -34,6 +34,7 @@
 #include "process.h"
 #include "relay.h"
 #include "secrets.h"
+#include "substitution.h"
 #include "version.h"
 #include "volumes.h"
 
@@ -228,15 +229,43 @@ static void prestart_ended(int status) {
     }
 }
 
-static bool write_file(const struct config_file *file) {
+// A file with a secret stays in memory, because the root and the volumes are on the host's disks. Its path is a link.
+static bool write_secret_file(const struct config_file *file) {
+    char target[sizeof boot.secrets_directory + 320];
+    // No secret has a name that starts with a dot. Programs that resolve the link still find the file's extension.
+    snprintf(target, sizeof target, "%s/.%td-%.256s", boot.secrets_directory, file - boot.config.files, strrchr(file->path, '/') + 1);
+    // An entrypoint that starts as root may drop to any user before it reads the file.
+    mode_t mode = (file->executable ? 0755 : 0644) & (boot.config.uid == 0 ? 0777 : 0700);
+    return file_replace(target, file->content, strlen(file->content), boot.config.uid, boot.config.gid, mode) &&
+           (unlink(file->path) == 0 || errno == ENOENT) && symlink(target, file->path) == 0;
+}
+
+static bool write_file(struct config_file *file) {
     char *directory = vt_copy(file->path, (size_t)(strrchr(file->path, '/') - file->path) + 1);
-    bool written = make_directories(directory) && file_replace(file->path, file->content, strlen(file->content), boot.config.uid,
-                                                               boot.config.gid, file->executable ? 0755 : 0644);
+    bool written = make_directories(directory) &&
+                   (substitute(&boot.config, &file->content)
+                        ? write_secret_file(file)
+                        : file_replace(file->path, file->content, strlen(file->content), boot.config.uid, boot.config.gid,
+                                       file->executable ? 0755 : 0644));
     if (!written) {
         log_system("cannot write the file %s of the manifest: %s", file->path, strerror(errno));
     }
     free(directory);
     return written;
+}
+
+static bool substitute_commands(void) {
+    const char *missing = substitution_missing(&boot.config);
+    if (missing != NULL) {
+        log_system("the process refers to the secret %s, which it does not receive or which contains a NUL byte", missing);
+        boot_fail("secrets_missing", "unset_or_not_text", "a secret cannot be substituted");
+        return false;
+    }
+    substitute_each(&boot.config, boot.config.argv);
+    for (size_t i = 0; i < boot.config.prestart_count; i++) {
+        substitute_each(&boot.config, boot.config.prestart[i].argv);
+    }
+    return true;
 }
 
 static void after_secrets(const char *failure) {
@@ -245,6 +274,9 @@ static void after_secrets(const char *failure) {
     }
     if (failure != NULL) {
         boot_fail("secrets_injection_failed", failure, "the secrets file could not be delivered");
+        return;
+    }
+    if (!substitute_commands()) {
         return;
     }
     if (boot.config.secrets) {

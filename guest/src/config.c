@@ -423,10 +423,21 @@ static void read_files(struct check *c, struct config *config, const struct json
     }
 }
 
+static void read_substituted(struct check *c, struct config *config, const struct json *names) {
+    if (names == NULL) {
+        return;
+    }
+    config->substitute_names = strings_copy(names, 1, CONFIG_SUBSTITUTED);
+    config->substitute_values = vt_alloc(sizeof *config->substitute_values);
+    if (config->substitute_names == NULL) {
+        bad(c, "substitute_secrets: not 1 to %d texts", CONFIG_SUBSTITUTED);
+    }
+}
+
 bool config_read(struct config *config, const struct json *document, char *error, size_t error_size) {
     static const char *const keys[] = {"version", "instance_id", "hostname", "process", "prestart",    "network",
                                        "secrets", "scratch", "scratch_bytes", "volumes",  "stop_signal", "stop_grace_ms",
-                                       "secrets_env", "secrets_files", "files", NULL};
+                                       "secrets_env", "secrets_files", "files", "substitute_secrets", NULL};
     struct check c = {.error = error, .size = error_size};
     *config = (struct config){0};
     if (!known_keys(&c, document, "config", keys)) {
@@ -458,6 +469,7 @@ bool config_read(struct config *config, const struct json *document, char *error
     }
     read_volumes(&c, config, document);
     read_files(&c, config, document);
+    read_substituted(&c, config, json_member(document, "substitute_secrets"));
     config->stop_signal = signal_number(json_text(document, "stop_signal"));
     if (config->stop_signal == 0) {
         bad(&c, "stop_signal: not TERM INT HUP QUIT USR1 USR2 KILL");
@@ -511,6 +523,8 @@ void config_free(struct config *config) {
     free(config->workdir);
     strings_free(config->argv);
     strings_free(config->envp);
+    strings_free(config->substitute_names);
+    strings_free(config->substitute_values);
     for (size_t i = 0; i < config->prestart_count; i++) {
         strings_free(config->prestart[i].argv);
     }

@@ -10,7 +10,7 @@
 #include "json.h"
 
 enum { CONFIG_GROUPS = 64, CONFIG_PRESTART = 2, CONFIG_VOLUMES = 8, CONFIG_DNS = 3, CONFIG_SEARCH = 6, CONFIG_JOINED = 3 };
-enum { CONFIG_FILES = 32 };
+enum { CONFIG_FILES = 32, CONFIG_SUBSTITUTED = 256 };
 
 struct config_prestart {
     char **argv;
@@ -74,6 +74,8 @@ struct config {
     bool secrets;
     bool secrets_env;    // also as environment variables
     bool secrets_files;  // also as one file each
+    char **substitute_names;   // the secrets whose references are replaced; NULL: none
+    char **substitute_values;  // "NAME=value" for those that have arrived
     bool scratch_on_disk;
     bool scratch_kept;      // on disk, and there again at the next boot
     uint64_t scratch_bytes;  // of a kept one

@@ -14,6 +14,7 @@
 #include "initlog.h"
 #include "loop.h"
 #include "process.h"
+#include "substitution.h"
 
 enum { PACKET_STDIN = 0x01, PACKET_STDOUT = 0x02, PACKET_STDERR = 0x03, PACKET_CONTROL = 0x10, PACKET_EXIT = 0x11 };
 enum { TICK_MS = 250, TERM_AFTER_MS = 5000, KILL_AFTER_MS = 30000, STOP_TERM_AFTER_MS = 500, STOP_KILL_AFTER_MS = 1500 };
@@ -338,6 +339,10 @@ static bool read_request(struct request *r, const struct json *params, const str
     const struct json *tty = json_member(params, "tty");
     const struct json *input = json_member(params, "stdin");
     r->argv = strings_copy(json_member(params, "argv"), 1, 64);
+    const struct json *substituted = json_member(params, "substitute_secrets");
+    if (r->argv != NULL && substituted != NULL && substituted->type == JSON_TRUE) {
+        substitute_each(config, r->argv);
+    }
     size_t count = 0;
     while (config->envp[count] != NULL) {
         count++;

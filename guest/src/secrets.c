@@ -10,6 +10,7 @@
 #include "initlog.h"
 #include "log.h"
 #include "secret_values.h"
+#include "substitution.h"
 
 enum { SECRETS_MAX_BYTES = 512 << 10 };
 
@@ -72,16 +73,16 @@ static bool deliver_as_file(const struct secret *secret) {
     return write_file(secret->name, secret->value, secret->length, wanted_by->uid == 0 ? 0444 : 0400);
 }
 
-static void deliver_as_variable(const struct secret *secret) {
+static void deliver_as_variable(char ***variables, const struct secret *secret) {
     if (memchr(secret->value, '\0', secret->length) != NULL) {
         log_system("secret %s is not in the environment: it contains a NUL byte; use secrets.files = true", secret->name);
     } else {
-        environment_set(&wanted_by->envp, secret->name, secret->value, secret->length);
+        environment_set(variables, secret->name, secret->value, secret->length);
     }
 }
 
 // NULL, or the detail of the failure. Keys are sorted, so the temporary file NAME.new never replaces a secret of that name.
-static const char *deliver_values(void) {
+static const char *deliver_values(char ***variables) {
     uint8_t *cursor = buf_head(&content);
     uint8_t *end = cursor + buf_length(&content);
     struct secret secret;
@@ -91,10 +92,26 @@ static const char *deliver_values(void) {
             return "write_failed";
         }
         if (wanted_by->secrets_env) {
-            deliver_as_variable(&secret);
+            deliver_as_variable(variables, &secret);
         }
+        substitution_offer(wanted_by, &secret);
     }
     return result == SECRET_END ? NULL : "format_invalid";
+}
+
+// The secrets join the environment after its references were replaced, because a value may look like a reference.
+static const char *deliver(void) {
+    char **variables = vt_alloc(sizeof *variables);
+    const char *failure = deliver_values(&variables);
+    substitute_each(wanted_by, wanted_by->envp);
+    for (char **pair = variables; *pair != NULL; pair++) {
+        char *value = *pair;
+        const char *name = strsep(&value, "=");
+        environment_set(&wanted_by->envp, name, value, strlen(value));
+        explicit_bzero(value, strlen(value));
+    }
+    strings_free(variables);
+    return failure;
 }
 
 static void on_ended(struct stream *s) {
@@ -102,7 +119,7 @@ static void on_ended(struct stream *s) {
     if (!write_file(BUNDLE_FILE, buf_head(&content), buf_length(&content), 0400)) {
         finish("write_failed");
     } else {
-        finish(wanted_by->secrets_env || wanted_by->secrets_files ? deliver_values() : NULL);
+        finish(wanted_by->secrets_env || wanted_by->secrets_files || wanted_by->substitute_names != NULL ? deliver() : NULL);
     }
 }
 

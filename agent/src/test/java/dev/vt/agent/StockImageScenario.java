@@ -131,7 +131,12 @@ final class StockImageScenario {
                 .formatted(base64(PASSWORD));
         node.server.secrets.put("secver_1", secrets.getBytes(UTF_8));
         WorkloadSpec.Prestart prestart = new WorkloadSpec.Prestart(
-                List.of("sh", "-c", "printf %s \"$db__password\" > /tmp/seen-by-prestart"), 30);
+                List.of(
+                        "sh",
+                        "-c",
+                        "printf %s \"$db__password\" > /tmp/seen-by-prestart; printf %s \"$0\" > /tmp/argument",
+                        "${secret:db__password}"),
+                30);
         node.server.send(Workloads.plan(
                 NODE,
                 1,
@@ -143,8 +148,13 @@ final class StockImageScenario {
                                 Map.of("http_proxy", "manifest"),
                                 null,
                                 List.of(prestart),
-                                List.of("from", "manifest")),
-                        new WorkloadSpec.Secrets(true, "secver_1", true, true, null),
+                                List.of("from", "manifest"),
+                                List.of(
+                                        new WorkloadSpec.File("/etc/app/password", "${secret:db__password}", false),
+                                        new WorkloadSpec.File(
+                                                "/bin/mode", "#!/bin/sh\necho ${secret:discovery.type}", true))),
+                        new WorkloadSpec.Secrets(
+                                true, "secver_1", true, true, null, List.of("db__password", "discovery.type")),
                         new WorkloadSpec.Startup(120, 80, true),
                         80)));
     }
@@ -246,12 +256,16 @@ final class StockImageScenario {
         for (String source : List.of(
                 "cat /tmp/seen-by-process",
                 "cat /tmp/seen-by-prestart",
+                "cat /tmp/argument",
+                "cat /etc/app/password",
                 "printf %s \"$db__password\"",
                 "cat /run/secrets/db__password")) {
             assertThat(shell(source + " | base64 -w0").strip()).as(source).isEqualTo(base64(PASSWORD));
         }
         assertThat(shell("base64 /run/secrets/BINARY; stat -c '%a %u' /run/secrets/BINARY /run/secrets/platform.env"))
                 .isEqualTo("AP8=\n400 1000\n400 1000\n");
+        assertThat(shell("mode; stat -Lc '%a %u' /etc/app/password; stat -fc %T /etc/app/password"))
+                .isEqualTo("single-node\n600 1000\ntmpfs\n");
         // The node's own copy is in the secrets directory; the scratch disk holds what the process itself wrote.
         List<File> files = Stream.of(node.directory.resolve("data"), node.runDir)
                 .flatMap(root -> smallFiles(root.toFile()))

@@ -27,6 +27,7 @@ public enum FindingCode {
     E_UNSUPPORTED,
     E_SECRET_VALUE,
     W_SECRET_NAME,
+    W_SECRET_REFERENCE,
     W_TAG,
     W_NO_HEALTH;
 

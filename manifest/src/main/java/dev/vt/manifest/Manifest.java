@@ -111,6 +111,13 @@ public final class Manifest {
         return names.stream().sorted().toList();
     }
 
+    public boolean substitutesSecrets() {
+        return normalized()
+                .path("processes")
+                .valueStream()
+                .anyMatch(process -> process.path(SubstitutionRules.KEY).asBoolean());
+    }
+
     /** Returns the environments that have overrides. All others use the base document. */
     public List<String> environments() {
         List<String> names = new ArrayList<>();

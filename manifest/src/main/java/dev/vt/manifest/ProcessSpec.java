@@ -65,6 +65,7 @@ public record ProcessSpec(
         boolean secretsEnv,
         boolean secretsFiles,
         @Nullable Map<String, String> secretsOnly,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean substituteSecrets,
         Stop stop,
         boolean stopSignalFromImage,
         Placement placement,
@@ -93,6 +94,25 @@ public record ProcessSpec(
      */
     public boolean outlivesRelease() {
         return image != null && dependsOn.isEmpty();
+    }
+
+    /** Returns the names in its {@link SecretReferences}, sorted; none unless it substitutes them. */
+    public List<String> secretReferences() {
+        if (!substituteSecrets) {
+            return List.of();
+        }
+        List<String> texts = new ArrayList<>(vars.values());
+        texts.addAll(command == null ? List.of() : command);
+        texts.addAll(args == null ? List.of() : args);
+        texts.addAll(health == null ? List.of() : health.command());
+        prestart.forEach(each -> texts.addAll(each.argv()));
+        files.forEach(file -> texts.add(file.content()));
+        return SecretReferences.names(texts.stream());
+    }
+
+    /** Returns the environment's key of a secret that the process receives under this name. */
+    public String secretKey(String name) {
+        return secretsOnly == null ? name : secretsOnly.getOrDefault(name, name);
     }
 
     @JsonNaming(SnakeCaseStrategy.class)
@@ -286,6 +306,7 @@ public record ProcessSpec(
                 process.path("secrets").path("env").asBoolean(),
                 process.path("secrets").path("files").asBoolean(),
                 process.path("secrets").has("only") ? selection(process.at("/secrets/only")) : null,
+                process.path(SubstitutionRules.KEY).asBoolean(),
                 stop,
                 stop.signal().equals("TERM") && !process.has(Normalizer.EXPLICIT_TERM),
                 Json.convert(process.path("placement"), Placement.class),

@@ -1,6 +1,8 @@
 package dev.vt.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,12 @@ public record ReleaseCommand(List<String> argv, String process, int timeoutSecon
         }
         return new ReleaseCommand(
                 argv,
-                deploy.path("release_process").asText(processes.containsKey("web") ? "web" : processes.firstKey()),
+                deploy.path("release_process").asText(defaultProcess(processes.keySet())),
                 deploy.path("release_timeout_seconds").asInt(DEFAULT_TIMEOUT_SECONDS));
+    }
+
+    /** Returns the process of a release command that names none. */
+    public static String defaultProcess(Collection<String> processes) {
+        return processes.contains("web") ? "web" : Collections.min(processes);
     }
 }

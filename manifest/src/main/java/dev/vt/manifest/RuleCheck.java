@@ -50,6 +50,7 @@ final class RuleCheck {
         rules.volumes();
         rules.processes.forEach((name, process) -> rules.process(new Fields(process)));
         rules.processes.values().forEach(process -> rules.sleep(new Fields(process)));
+        rules.processes.keySet().forEach(name -> new SubstitutionRules(rules.root, name, findings).check());
         new TaskRules(rules.root, rules.processes, findings).check();
         new DependencyRules(rules.processes, findings).check();
         new RouteRules(rules.root, rules.processes, findings).check();
@@ -77,7 +78,7 @@ final class RuleCheck {
                         value.at(),
                         "contains " + secret.get()
                                 + "; manifests are stored permanently, so use vt secrets set instead");
-            } else if (SecretPatterns.isCredentialName(name)) {
+            } else if (SecretPatterns.isCredentialName(name) && !SecretReferences.occurIn(value.value())) {
                 findings.add(
                         W_SECRET_NAME,
                         value.at(),

@@ -35,8 +35,10 @@ final class SecretPatterns {
 
     /** Returns the kind of credential that the value contains, for use in a message. Never returns the value. */
     static Optional<String> find(String value) {
+        // A space ends every pattern, so a URL whose password is a reference passes.
+        String literal = SecretReferences.replace(value, _ -> " ");
         return FORMS.stream()
-                .filter(form -> form.pattern().matcher(value).find())
+                .filter(form -> form.pattern().matcher(literal).find())
                 .map(Form::what)
                 .findFirst();
     }

@@ -70,7 +70,8 @@ final class GuestConfigs {
                 RunOnce.appliesTo(spec) ? true : null,
                 spec.process().files().stream()
                         .map(file -> new GuestConfig.File(file.path(), file.content(), file.executable()))
-                        .toList());
+                        .toList(),
+                secrets == null ? List.of() : secrets.substitute());
     }
 
     /** Returns the IPv4 settings of {@code eth0}, which follow from its IPv6 address. */

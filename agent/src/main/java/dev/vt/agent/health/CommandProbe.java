@@ -39,7 +39,8 @@ public final class CommandProbe implements NodeServices.Probe {
     }
 
     private static Optional<String> run(GuestChannel channel, WorkloadSpec.Health health) throws InterruptedException {
-        ExecRequest request = new ExecRequest(health.command(), false, 80, 24, Map.of(), false);
+        ExecRequest request =
+                new ExecRequest(health.command(), false, 80, 24, Map.of(), false, /* substituteSecrets= */ true);
         try (ExecSession session = channel.openExec(request, Duration.ofSeconds(health.timeoutS()))) {
             FutureTask<Optional<String>> result = new FutureTask<>(() -> awaitExit(session));
             Thread.startVirtualThread(result);

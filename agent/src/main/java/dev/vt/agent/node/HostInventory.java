@@ -8,6 +8,7 @@ import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.SleepStatus;
 import dev.vt.api.node.VmBackupJob;
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.DriverFacts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,6 +62,7 @@ final class HostInventory {
                                 facts.capabilities().stream(),
                                 Stream.of(
                                         RunOnce.CAPABILITY,
+                                        WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY,
                                         VmBackupJob.CAPABILITY,
                                         DataDisk.CAPABILITY,
                                         GuestSetup.CAPABILITY,

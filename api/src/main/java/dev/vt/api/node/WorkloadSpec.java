@@ -49,6 +49,8 @@ public record WorkloadSpec(
     public static final String V2 = "v2";
     /** Adds {@code process.files}, {@code health.headers}, {@code health.command} and {@code secrets.only}. */
     public static final String V3 = "v3";
+    /** Adds {@code secrets.substitute}. */
+    public static final String V4 = "v4";
 
     /** Documents of older servers have no mounts. */
     @SuppressWarnings("NullAway")
@@ -366,6 +368,7 @@ public record WorkloadSpec(
      * @param env whether the values are also environment variables
      * @param files whether the values are also files, {@code /run/secrets/NAME}
      * @param only the secret for each name that the instance receives; absent if it receives all
+     * @param substitute the names whose references init replaces; the instance does not start if one is missing
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -379,9 +382,26 @@ public record WorkloadSpec(
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
             boolean files,
 
-            @Nullable Map<String, String> only) {
+            @Nullable Map<String, String> only,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<String> substitute) {
+        /** Reported with each driver by agents that know {@link #substitute}. */
+        public static final String SUBSTITUTION_CAPABILITY = "secret_substitution";
+
         public Secrets {
+            substitute = List.copyOf(substitute);
             only = only == null ? null : Collections.unmodifiableMap(new TreeMap<>(only));
+        }
+
+        /** Without substitution. */
+        public Secrets(
+                boolean required,
+                @Nullable String versionId,
+                boolean env,
+                boolean files,
+                @Nullable Map<String, String> only) {
+            this(required, versionId, env, files, only, List.of());
         }
 
         /** Delivered only as {@code /run/secrets/platform.env}. */

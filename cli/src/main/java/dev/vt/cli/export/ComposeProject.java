@@ -6,6 +6,7 @@ import dev.vt.cli.apply.RouteItem;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
+import dev.vt.manifest.SecretReferences;
 import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBytes;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +33,9 @@ final class ComposeProject {
 
     /** Compose reads it automatically. It holds the secret values, so that {@link #FILE} can be shared. */
     private static final String OVERRIDE = "compose.override.yaml";
+
+    /** Likewise, for the secrets that commands and variables refer to. */
+    private static final String VARIABLES = ".env";
 
     /**
      * @param images by process
@@ -58,6 +63,7 @@ final class ComposeProject {
     private final Map<String, Output> files = new TreeMap<>();
     private final List<String> omissions = new ArrayList<>();
     private final Map<String, Object> overrides = new TreeMap<>();
+    private final Map<String, String> interpolated = new TreeMap<>();
     private final Set<Integer> hostPorts = new HashSet<>();
 
     ComposeProject(Input input) {
@@ -73,6 +79,13 @@ final class ComposeProject {
                     "Compose publishes HTTP ports without TLS, hostnames and route options; put a proxy in front of them");
         }
         text(FILE, instructions() + ComposeYaml.of(Map.of("services", services)));
+        if (!interpolated.isEmpty()) {
+            text(
+                    VARIABLES,
+                    interpolated.entrySet().stream()
+                            .map(entry -> entry.getKey() + "=" + dotenvValue(entry.getValue()) + "\n")
+                            .collect(Collectors.joining()));
+        }
         if (!overrides.isEmpty()) {
             text(OVERRIDE, "# Contains the values of secrets.\n" + ComposeYaml.of(Map.of("services", overrides)));
         }
@@ -122,7 +135,7 @@ final class ComposeProject {
         List<Map<String, Object>> volumes = volumes(process);
         Map<String, Object> environment = new TreeMap<>();
         mainPort(process).ifPresent(port -> environment.put("PORT", port.toString()));
-        environment.putAll(process.vars());
+        process.vars().forEach((name, value) -> environment.put(name, substituted(process, value)));
         secrets(process, environment, volumes);
         int replicas = input.replicas().getOrDefault(process.name(), 1);
         boolean scheduled = process.schedule() != null;
@@ -133,8 +146,8 @@ final class ComposeProject {
             replicas = 1;
         }
         put.accept("image", input.images().get(process.name()));
-        put.accept("entrypoint", process.command());
-        put.accept("command", process.args());
+        put.accept("entrypoint", substituted(process, process.command()));
+        put.accept("command", substituted(process, process.args()));
         put.accept("working_dir", process.workdir());
         put.accept("user", process.user());
         put.accept("environment", environment);
@@ -165,10 +178,69 @@ final class ComposeProject {
         input.mounts().stream()
                 .filter(mount -> mount.process().equals(process.name()))
                 .forEach(mount -> volumes.add(bind("volumes/" + mount.volume(), mount.path(), mount.readOnly())));
-        process.files()
-                .forEach(file ->
-                        volumes.add(file(process, file.path(), file.content().getBytes(UTF_8), file.executable())));
+        process.files().forEach(file -> volumes.add(manifestFile(process, file)));
         return volumes;
+    }
+
+    private List<Object> substituted(ProcessSpec process, @Nullable List<String> words) {
+        return words == null
+                ? List.of()
+                : words.stream().map(word -> substituted(process, word)).toList();
+    }
+
+    private Object substituted(ProcessSpec process, String text) {
+        if (!process.substituteSecrets()) {
+            return text;
+        }
+        return new ComposeYaml.Required(SecretReferences.replace(text, name -> {
+            String key = process.secretKey(name);
+            secretText(key).ifPresent(value -> interpolated.put(ComposeYaml.Required.variable(key), value));
+            return SecretReferences.to(key);
+        }));
+    }
+
+    /** Without the values, the file is only a template, and Compose refuses to start until the user names a complete one. */
+    private Map<String, Object> manifestFile(ProcessSpec process, ProcessSpec.File file) {
+        List<String> names =
+                process.substituteSecrets() ? SecretReferences.names(Stream.of(file.content())) : List.of();
+        if (names.stream().allMatch(name -> secretText(process.secretKey(name)).isPresent())) {
+            String content = names.isEmpty()
+                    ? file.content()
+                    : SecretReferences.replace(
+                            file.content(),
+                            name -> secretText(process.secretKey(name)).orElseThrow());
+            return file(process, file.path(), content.getBytes(UTF_8), file.executable());
+        }
+        String template = "files/" + process.name() + file.path() + ".template";
+        String variable = ComposeYaml.Required.variable(process.name().toUpperCase(Locale.ROOT)) + "_FILE_"
+                + (process.files().indexOf(file) + 1);
+        text(template, file.content());
+        omissions.add("Compose cannot insert secrets into " + template + "; write them into a copy, and set " + variable
+                + " to its path");
+        Map<String, Object> mount = bind(template, file.path(), false);
+        mount.put("source", new ComposeYaml.Required(SecretReferences.to(variable)));
+        return mount;
+    }
+
+    /** Empty if the value is not exported or is not text. */
+    private Optional<String> secretText(String key) {
+        return input.secretValues().map(values -> values.get(key)).flatMap(ComposeProject::asText);
+    }
+
+    private static Optional<String> asText(byte[] value) {
+        return Optional.of(new String(value, UTF_8))
+                .filter(text -> text.indexOf(0) < 0 && Arrays.equals(text.getBytes(UTF_8), value));
+    }
+
+    /** Compose tools differ in their escapes, so single quotes are used where they suffice. */
+    private static String dotenvValue(String text) {
+        return text.matches("[^'\\\\\r\n]*")
+                ? "'" + text + "'"
+                : '"'
+                        + text.replaceAll("[\\\\\"$]", "\\\\$0")
+                                .replace("\n", "\\n")
+                                .replace("\r", "\\r")
+                        + '"';
     }
 
     private void secrets(ProcessSpec process, Map<String, Object> environment, List<Map<String, Object>> volumes) {
@@ -184,8 +256,8 @@ final class ComposeProject {
         }
         if (input.secretValues().isEmpty()) {
             if (process.secretsEnv()) {
-                selected.forEach((name, secret) ->
-                        environment.put(name, new ComposeYaml.Required(secret.replaceAll("[.-]", "_"))));
+                selected.forEach(
+                        (name, secret) -> environment.put(name, new ComposeYaml.Required(SecretReferences.to(secret))));
             }
             if (process.secretsFiles() || !process.secretsEnv()) {
                 omissions.add("Compose gives " + process.name()
@@ -208,9 +280,9 @@ final class ComposeProject {
     private Map<String, String> variables(ProcessSpec process, Map<String, byte[]> secrets) {
         Map<String, String> variables = new TreeMap<>();
         secrets.forEach((name, value) -> {
-            String text = new String(value, UTF_8);
-            if (text.indexOf(0) < 0 && Arrays.equals(text.getBytes(UTF_8), value)) {
-                variables.put(name, text);
+            Optional<String> text = asText(value);
+            if (text.isPresent()) {
+                variables.put(name, text.get());
             } else {
                 omissions.add("Compose cannot give " + process.name() + " the variable " + name
                         + ", whose value is not text");
@@ -287,14 +359,14 @@ final class ComposeProject {
     }
 
     /** Compose has only command checks. */
-    private static Map<String, Object> healthcheck(ProcessSpec process) {
+    private Map<String, Object> healthcheck(ProcessSpec process) {
         ProcessSpec.Health health = process.health();
         if (health == null || health.command().isEmpty()) {
             return Map.of();
         }
         return new TreeMap<>(Map.of(
                 "test",
-                        Stream.concat(Stream.of("CMD"), health.command().stream())
+                        Stream.concat(Stream.of("CMD"), substituted(process, health.command()).stream())
                                 .toList(),
                 "interval", health.intervalSeconds() + "s",
                 "timeout", health.timeoutSeconds() + "s",
@@ -312,6 +384,9 @@ final class ComposeProject {
     }
 
     private void text(String path, String content) {
-        files.put(path, new Output(content.getBytes(UTF_8), path.equals(OVERRIDE) ? PRIVATE : READABLE));
+        files.put(
+                path,
+                new Output(
+                        content.getBytes(UTF_8), path.equals(OVERRIDE) || path.equals(VARIABLES) ? PRIVATE : READABLE));
     }
 }

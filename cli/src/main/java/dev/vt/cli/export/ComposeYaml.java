@@ -1,5 +1,6 @@
 package dev.vt.cli.export;
 
+import dev.vt.manifest.SecretReferences;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -13,8 +14,14 @@ final class ComposeYaml {
     private static final Pattern PLAIN_KEY =
             Pattern.compile("(?i)(?!(?:y|n|yes|no|on|off|true|false|null)$)[a-z_][a-z0-9_.-]*");
 
-    /** A value that Compose takes from the variable of this name, and without which it refuses to start. */
-    record Required(String variable) {}
+    /**
+     * Text whose {@link SecretReferences} Compose takes from variables, without which it refuses to start.
+     */
+    record Required(String text) {
+        static String variable(String secret) {
+            return secret.replaceAll("[.-]", "_");
+        }
+    }
 
     private ComposeYaml() {}
 
@@ -42,7 +49,11 @@ final class ComposeYaml {
     private static String inline(Object value) {
         return switch (value) {
             case String text -> quoted(text.replace("$", "$$"));
-            case Required(String variable) -> quoted("${" + variable + ":?is a secret that was not exported}");
+            case Required(String text) ->
+                quoted(SecretReferences.replace(
+                        text,
+                        secret -> "${" + Required.variable(secret) + ":?is a secret that was not exported}",
+                        literal -> literal.replace("$", "$$")));
             case List<?> list -> list.stream().map(ComposeYaml::inline).collect(Collectors.joining(", ", "[", "]"));
             case Map<?, ?> map ->
                 map.entrySet().stream()

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.ManifestResult;
 import dev.vt.manifest.Manifests;
+import dev.vt.manifest.dotenv.Dotenv;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,8 +38,12 @@ class ComposeProjectTest {
             """;
 
     private static ComposeProject compose(Optional<Map<String, byte[]>> secrets) {
+        return compose(MANIFEST, secrets);
+    }
+
+    private static ComposeProject compose(String manifest, Optional<Map<String, byte[]>> secrets) {
         return new ComposeProject(new ComposeProject.Input(
-                ((ManifestResult.Valid) Manifests.read(MANIFEST.getBytes(UTF_8))).manifest(),
+                ((ManifestResult.Valid) Manifests.read(manifest.getBytes(UTF_8))).manifest(),
                 "prod",
                 Map.of("web", "localhost/shop:1", "migrate", "localhost/shop:1", "report", "localhost/shop:1"),
                 Map.of("web", 2),
@@ -90,5 +95,25 @@ class ComposeProjectTest {
         assertThat(text(compose, "compose.yaml")).doesNotContain("URL");
         assertThat(compose.files().keySet())
                 .noneMatch(file -> text(compose, file).contains("canary"));
+    }
+
+    @Test
+    void aReferenceNeverReachesAContainerAsText() throws Exception {
+        String manifest = MANIFEST.replace(
+                "a = 1\" }]", "a = ${secret:URL}\" }]\nargs = ['$1=${secret:URL}']\nsubstitute_secrets = true");
+        String value = "c'a\"n\\a${r}y\n";
+        ComposeProject without = compose(manifest, Optional.empty());
+        ComposeProject with = compose(manifest, Optional.of(Map.of("DATABASE_URL", value.getBytes(UTF_8))));
+
+        assertThat(text(without, "compose.yaml")).contains("[\"$$1=${DATABASE_URL:?", "source: \"${WEB_FILE_1:?");
+        assertThat(without.files()).doesNotContainKeys(".env", "files/web/etc/shop.ini");
+        assertThat(text(with, "compose.yaml"))
+                .contains("[\"$$1=${DATABASE_URL:?")
+                .doesNotContain("c'a");
+        assertThat(Dotenv.parse(text(with, ".env").getBytes(UTF_8)).values()).isEqualTo(Map.of("DATABASE_URL", value));
+        assertThat(with.files().get(".env"))
+                .extracting(ComposeProject.Output::mode)
+                .isEqualTo(ComposeProject.PRIVATE);
+        assertThat(text(with, "files/web/etc/shop.ini")).isEqualTo("a = " + value);
     }
 }

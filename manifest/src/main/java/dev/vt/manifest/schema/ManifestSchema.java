@@ -484,6 +484,10 @@ public final class ManifestSchema {
                                     MOUNTS.outsideGroupHash(),
                                     FILES,
                                     SECRETS.outsideGroupHash(),
+                                    key(
+                                            "substitute_secrets",
+                                            new FlagShape(),
+                                            "Replace ${secret:NAME} in the commands, variables and files of the process when it starts."),
                                     STOP,
                                     PLACEMENT.outsideGroupHash(),
                                     PROCESS_DEPLOY.outsideGroupHash(),

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param task if true, init drops no output and waits until the host has received it and the exit code; an older init
  *     ignores this
  * @param files at most 32, written after the volumes are mounted; an older init rejects this
+ * @param substituteSecrets the names for which init replaces {@code ${secret:NAME}} in commands, variables and files; an older init rejects this
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -61,13 +62,17 @@ public record GuestConfig(
         @JsonProperty("x_task") @Nullable Boolean task,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<File> files) {
+        List<File> files,
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        List<String> substituteSecrets) {
     public static final int VERSION = 1;
 
     public GuestConfig {
         prestart = List.copyOf(prestart);
         volumes = List.copyOf(volumes);
         files = List.copyOf(files);
+        substituteSecrets = List.copyOf(substituteSecrets);
     }
 
     /** With the secrets as one file and no stop signal from the image. */
@@ -101,6 +106,7 @@ public record GuestConfig(
                 false,
                 null,
                 null,
+                List.of(),
                 List.of());
     }
 

@@ -133,7 +133,8 @@ final class OciBundle {
         mount(mounts, "/sys", "sysfs", "nosuid", "nodev", "noexec", "ro");
         mount(mounts, "/sys/fs/cgroup", "cgroup", "nosuid", "nodev", "noexec", "ro");
         mount(mounts, "/run/vt", "tmpfs", "nosuid", "nodev", "mode=0700", "size=2m");
-        mount(mounts, "/run/secrets", "tmpfs", "nosuid", "nodev", "noexec", "mode=0755", "size=2m");
+        // Executable, as in a VM: it holds the manifest's scripts that contain a secret.
+        mount(mounts, "/run/secrets", "tmpfs", "nosuid", "nodev", "mode=0755", "size=2m");
         bindReadOnly(mounts, INIT, "init");
         if (!ContainerVolumes.of(spec).isEmpty()) {
             // The launcher has mounted the volumes already. Init fills a new one with the files that it covers.

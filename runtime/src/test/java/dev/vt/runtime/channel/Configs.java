@@ -1,5 +1,7 @@
 package dev.vt.runtime.channel;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Map;
 
@@ -13,6 +15,12 @@ final class Configs {
 
     static GuestConfig of(List<String> argv) {
         return with(argv, Map.of("PATH", "/usr/bin:/bin"), List.of(), false);
+    }
+
+    static GuestConfig substituting(List<String> argv, String name) {
+        ObjectNode document = (ObjectNode) Json.toTree(with(argv, Map.of("URL", "u:${secret:A}@"), List.of(), true));
+        document.put("secrets_env", true).putArray("substitute_secrets").add(name);
+        return Json.convert(document, GuestConfig.class);
     }
 
     static GuestConfig with(

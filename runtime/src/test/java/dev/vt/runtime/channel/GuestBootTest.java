@@ -124,6 +124,7 @@ final class GuestBootTest {
                 true,
                 10,
                 null,
+                List.of(),
                 List.of());
         try (GuestChannel channel = vm.open(events)) {
             channel.configure(database, TIMEOUT);

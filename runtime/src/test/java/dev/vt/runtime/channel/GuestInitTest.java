@@ -20,6 +20,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The channel against the real init, running as a plain process. */
 final class GuestInitTest {
@@ -252,6 +254,48 @@ final class GuestInitTest {
             assertThat(failed.reason()).isEqualTo("secrets_injection_failed");
             assertThat(failed.detail()).isEqualTo("servers_unreachable");
             assertThat(channel.hello().initVersion()).isNotEmpty();
+        }
+    }
+
+    private GuestChannel substituting(String name, String... argv) throws Exception {
+        events = new RecordingEvents() {
+            @Override
+            public byte[] secrets() {
+                return "# VT_SECRETS_V1\nA=a '${secret:A}\nAB=b\nNUL=base64:YQBi\n".getBytes(StandardCharsets.UTF_8);
+            }
+        };
+        return configured(Configs.substituting(List.of(argv), name));
+    }
+
+    @Test
+    void referencesAreReplacedOnceAndInAnExecOnlyOnRequest() throws Exception {
+        try (GuestChannel channel = substituting(
+                "A",
+                "/bin/sh",
+                "-c",
+                "echo \"$0|$URL|$A\"; /bin/sleep 60",
+                "${secret:${secret:A}${A}${secret:AB}${secret:A")) {
+            events.awaitLine("${secret:a '${secret:A}${A}${secret:AB}${secret:A|u:a '${secret:A}@|a '${secret:A}");
+            for (boolean requested : List.of(true, false)) {
+                try (ExecSession session = channel.openExec(
+                        new ExecRequest(List.of("/bin/echo", "${secret:A}"), false, 0, 0, Map.of(), false, requested),
+                        TIMEOUT)) {
+                    assertThat(drain(session).out()).isEqualTo(requested ? "a '${secret:A}\n" : "${secret:A}\n");
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UNSET", "NUL"})
+    void aSecretThatCannotBeSubstitutedFailsTheBoot(String name) throws Exception {
+        try (GuestChannel _ = substituting(name, "/bin/echo", "${secret:" + name + "}")) {
+            GuestStatus.Failed failed = events.await(GuestStatus.Failed.class);
+            assertThat(failed.reason()).isEqualTo("secrets_missing");
+            assertThat(failed.detail()).isEqualTo("unset_or_not_text");
+            events.awaitLost();
+            assertThat(events.lines(LogRecord.Stream.SYSTEM)).anyMatch(line -> line.contains("the secret " + name));
+            assertThat(events.statuses()).noneMatch(GuestStatus.Started.class::isInstance);
         }
     }
 

@@ -17,6 +17,7 @@ record MissingCapability(String ability, String fix) {
             case "data_disks" -> new MissingCapability("attach data disks", "upgrade vt");
             case "vm_backups" -> new MissingCapability("back up and restore VMs", "upgrade vt");
             case "sleep" -> new MissingCapability("run processes with sleep_after", "upgrade vt");
+            case "secret_substitution" -> new MissingCapability("run processes with substitute_secrets", "upgrade vt");
             case "tasks" -> new MissingCapability("run tasks", "upgrade vt");
             default -> new MissingCapability("provide " + capability, "enable a driver with that capability");
         };

@@ -21,6 +21,10 @@ public final class CommandCheck {
         if (Credentials.inCommand(command)) {
             return Optional.of(new Withheld.Credential("").reason());
         }
+        return formObstacle(command);
+    }
+
+    static Optional<String> formObstacle(List<String> command) {
         return command.size() > MAX_WORDS || command.contains("")
                 ? Optional.of("it has an empty word or more than " + MAX_WORDS + " words")
                 : Optional.empty();

@@ -64,13 +64,15 @@ final class ComposeConverter {
         for (Map.Entry<String, ProcessDraft> entry : processes.entrySet()) {
             Section service = services.table(entry.getKey());
             ProcessDraft process = entry.getValue();
-            settings(entry.getKey(), service, process);
+
             environment.convert(
                     service,
                     process,
                     database == null
                             ? ComposeDatabase.Changes.NONE
                             : database.redirect(service, environment.known(service)));
+            // After the variables, whose names the secrets of a command must not take.
+            settings(entry.getKey(), service, process);
             ImageFacts image = options.images().of(process.image == null ? out.image : process.image);
             ports(entry.getKey(), service, process, image);
             List<String> mounted = volumes.convert(service, process);
@@ -85,12 +87,15 @@ final class ComposeConverter {
             }
             restart(entry.getKey(), service, process);
         }
+        ComposeRestrictions.findLost(root, processes.keySet(), out);
         route();
+        Map<String, String> variables = project.variables();
         processes.forEach((name, process) -> ComposeHealth.convert(
                 services.table(name),
                 imageChecks.get(name),
                 condition(processes.keySet(), name, "service_healthy"),
                 process,
+                new Substitutions(out, process, variables),
                 out));
         processes.forEach(this::reportDifferences);
         reportRest();
@@ -230,12 +235,13 @@ final class ComposeConverter {
                 out, build, directory.relativize(project.path(context)).toString(), "target");
     }
 
-    private void settings(String name, Section service, ProcessDraft process) {
+    private void settings(String name, Section service, ProcessDraft process) throws IOException {
+        Substitutions secrets = new Substitutions(out, process, project.variables());
         process.settings
                 .set("image", Optional.ofNullable(process.image))
                 .set("depends_on", dependencies(service))
-                .set("command", command(service, "entrypoint"))
-                .set("args", command(service, "command"))
+                .set("command", secrets.command(service, "entrypoint"))
+                .set("args", secrets.command(service, "command"))
                 .set("workdir", service.text("working_dir"))
                 .set("user", service.text("user"));
         Section deploy = service.table("deploy");
@@ -283,22 +289,6 @@ final class ComposeConverter {
 
     private boolean runsOnce(String name) {
         return condition(services.keys(), name, "service_completed_successfully");
-    }
-
-    private List<String> command(Section service, String key) {
-        List<String> words = Values.command(service, key);
-        Optional<String> obstacle = Credentials.inCommand(words)
-                ? Optional.of(new Withheld.Credential("").reason())
-                : service.withheld(key).map(Withheld::reason);
-        if (obstacle.isEmpty()) {
-            return words;
-        }
-        service.use(key);
-        out.skip(
-                service.path(key),
-                "the image's own runs instead, because " + obstacle.get()
-                        + ". Add it to vt.toml; with sh -c it can read a secret as $NAME");
-        return List.of();
     }
 
     private void restart(String name, Section service, ProcessDraft process) {
@@ -369,12 +359,13 @@ final class ComposeConverter {
                             .findFirst()
                             .orElse(main.getValue()),
                     port);
+
         } else if (proxied.isPresent()) {
             out.serveHttp(
                     proxied.get(), ComposePorts.likelyHttp(proxied.get().ports).orElseThrow());
         } else if (!published.isEmpty()) {
             published.stream()
-                    .filter(entry -> !entry.getValue().isLoopback())
+                    .filter(entry -> !entry.getValue().isPrivate())
                     .min(Comparator.comparingInt(entry -> entry.getValue().rank()))
                     .ifPresent(entry ->
                             out.serveHttp(entry.getKey(), entry.getValue().port()));
@@ -384,7 +375,14 @@ final class ComposeConverter {
         if (!out.servesHttp()) {
             out.skip(
                     "services",
-                    "the app has no route, because no HTTP port is published to other machines; to choose one, delete vt.toml and launch with --port");
+                    "the app has no route, because no HTTP port is published on a public address; to choose one, delete vt.toml and launch with --port");
+        } else if (options.port() == null && !out.lostRestrictions.isEmpty()) {
+            out.withdrawHttpRoute();
+            out.skip(
+                    "services",
+                    "the app has no route, because these settings may restrict access and were not carried over: "
+                            + String.join(", ", out.lostRestrictions)
+                            + "; delete vt.toml, then correct them and launch again, or launch with --port to publish the app without them");
         }
     }
 

@@ -150,7 +150,9 @@ final class ComposeDatabase {
     /** Reports the commands and files of a converted process that connect to the replaced service. */
     void reportOtherUses(String path, ProcessDraft process) {
         if (Stream.concat(Stream.of(process.settings, process.health), process.files.stream())
-                .anyMatch(table -> address.matcher(table.render("")).find())) {
+                        .anyMatch(table -> address.matcher(table.render("")).find())
+                || process.substituted.values().stream()
+                        .anyMatch(value -> address.matcher(value).find())) {
             requireChange(path, "a command or a file in vt.toml still names " + replaced.name());
         }
     }

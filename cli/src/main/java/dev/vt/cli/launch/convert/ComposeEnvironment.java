@@ -38,7 +38,7 @@ final class ComposeEnvironment {
             switch (table.peek(name) == null ? project.variables().get(name) : table.peek(name)) {
                 case null -> known.remove(name);
                 case Withheld.Unresolved _ -> known.remove(name);
-                case Withheld.Credential(String value) -> known.put(name, value);
+                case Withheld.Credential(String value, String _) -> known.put(name, value);
                 case Object value -> known.put(name, value.toString());
             }
         }
@@ -51,12 +51,13 @@ final class ComposeEnvironment {
         process.secrets = delivered;
         Section table = service.table("environment");
         table.useAll();
-        Map<String, String> fromFiles = envFiles(
-                service,
-                path -> out.skip(
-                        service.path("env_file"),
-                        project.shown(path)
-                                + " does not exist, so its variables are missing; create it, delete vt.toml and launch again"));
+        Map<String, String> fromFiles = envFiles(service, path -> {
+            out.lostRestrictions.add(service.path("env_file"));
+            out.skip(
+                    service.path("env_file"),
+                    project.shown(path)
+                            + " does not exist, so its variables are missing; create it, delete vt.toml and launch again");
+        });
         changes.urls().forEach(fromFiles::remove);
         fromFiles.replaceAll(changes.values()::getOrDefault);
         table.keys().forEach(fromFiles::remove);
@@ -75,7 +76,7 @@ final class ComposeEnvironment {
                         value instanceof Withheld ? new Withheld.Credential(changed) : changed);
             } else if (value != null) {
                 variable(table.path(name), process, name, value);
-            } else if (project.variables().containsKey(name)) {
+            } else if (project.variables().containsKey(name) || Credentials.mayGuardAccess(name)) {
                 variable(
                         table.path(name), process, name, Interpolation.resolve("${" + name + "}", project.variables()));
             } else {
@@ -114,6 +115,11 @@ final class ComposeEnvironment {
     }
 
     private void variable(String path, ProcessDraft process, String name, Object value) {
+        if (value instanceof Withheld.Unresolved && Credentials.mayGuardAccess(name)) {
+            // Unlike a secret that is merely delivered, one that is referred to must exist.
+            process.vars.set(name, new Substitutions(out, process, Map.of()).reference(path, name, null));
+            return;
+        }
         if (value instanceof Withheld.Unresolved unresolved) {
             out.secrets
                     .deliver(process, name, null)
@@ -157,6 +163,7 @@ final class ComposeEnvironment {
                 && project.variables().get(variable) instanceof String text) {
             value = text.getBytes(StandardCharsets.UTF_8);
         } else {
+            out.lostRestrictions.add(path);
             out.skip(
                     path,
                     "the value of " + source + " was not found, so /run/secrets/" + name

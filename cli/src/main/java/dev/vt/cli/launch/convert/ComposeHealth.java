@@ -18,6 +18,7 @@ final class ComposeHealth {
             @Nullable ImageHealthCheck ofImage,
             boolean awaited,
             ProcessDraft process,
+            Substitutions secrets,
             Conversion out) {
         Section check = service.table("healthcheck");
         List<String> test = check.texts("test");
@@ -28,14 +29,15 @@ final class ComposeHealth {
             return;
         }
         ImageHealthCheck inherited = Objects.requireNonNullElse(ofImage, NOTHING);
+        String path = check.path("test");
         List<String> command = switch (check.peek("test")) {
             case null -> inherited.command();
-            case String line -> ImageHealthCheck.command(List.of("CMD-SHELL", line));
-            default -> ImageHealthCheck.command(test);
+            case List<?> words ->
+                ImageHealthCheck.command(
+                        words.stream().map(word -> secrets.text(path, word)).toList());
+            case Object line -> ImageHealthCheck.command(List.of("CMD-SHELL", secrets.text(path, line)));
         };
-        Optional<String> obstacle = check.withheld("test")
-                .map(Withheld::reason)
-                .or(() -> CommandCheck.obstacle(command))
+        Optional<String> obstacle = CommandCheck.formObstacle(command)
                 .or(() -> Optional.of("the test is not CMD or CMD-SHELL with a command")
                         .filter(_ -> command.isEmpty()))
                 // Docker only marks a worker unhealthy that fails the check of its image's server; vt would stop it.
@@ -54,9 +56,9 @@ final class ComposeHealth {
             return;
         }
         // A starting instance is checked every second anyway.
-        check.use("start_interval");
+        check.use("start_interval", "test");
         ImageHealthCheck merged = new ImageHealthCheck(
-                command,
+                secrets.withoutCredentials(path, command),
                 seconds(check, "interval").orElse(inherited.intervalSeconds()),
                 seconds(check, "timeout").orElse(inherited.timeoutSeconds()),
                 seconds(check, "start_period").orElse(inherited.startPeriodSeconds()),

@@ -30,8 +30,10 @@ final class ComposePorts {
 
     /** @param host the address and port on the host, as written */
     record Published(int port, String host) {
-        boolean isLoopback() {
-            return host.matches("(127\\.|\\[?::1\\b|localhost).*");
+        /** Whether the host's address is one of loopback, a LAN or a VPN. */
+        boolean isPrivate() {
+            return host.matches(
+                    "(?i)(127\\.|\\[?::1\\b|localhost|10\\.|192\\.168\\.|172\\.(1[6-9]|2\\d|3[01])\\.|100\\.(6[4-9]|[7-9]\\d|1[01]\\d|12[0-7])\\.|169\\.254\\.|\\[?f[cde]\\w\\w:).*");
         }
 
         /** Lower is better. */
@@ -75,13 +77,13 @@ final class ComposePorts {
                 && BACKING.matcher(String.valueOf(service.peek("image"))).matches();
     }
 
-    /** Returns the published port of the service that most likely serves HTTP, on loopback or not. */
+    /** Returns the published port of the service that most likely serves HTTP, on any address. */
     static Optional<Published> web(Section service) {
         return service.peek("ports") instanceof List<?> ports && !isBacking(service)
                 ? ports.stream()
                         .flatMap(entry -> parse(entry).stream())
                         .filter(published -> !NOT_HTTP.contains(published.port()))
-                        .min(Comparator.comparing(Published::isLoopback).thenComparingInt(Published::rank))
+                        .min(Comparator.comparing(Published::isPrivate).thenComparingInt(Published::rank))
                 : Optional.empty();
     }
 

@@ -57,6 +57,7 @@ final class ComposeProject {
         }
         Map<String, String> variables = variables();
         if (variables.containsKey("COMPOSE_FILE")) {
+            out.lostRestrictions.add("COMPOSE_FILE");
             out.skip(shown(".env"), "COMPOSE_FILE is not read, so the settings of its other files are missing");
         }
         return new Section("", (Map<?, ?>) Objects.requireNonNull(interpolate(document, variables)));

@@ -57,6 +57,7 @@ final class ComposeVolumes {
         for (Object entry : service.items("volumes")) {
             if (entry instanceof Withheld withheld) {
                 out.skip(path, "a mount is missing, because " + withheld.reason());
+                ComposeRestrictions.mountLost(service, withheld.source(), out);
                 continue;
             }
             Mount mount = Mount.of(entry);
@@ -79,8 +80,11 @@ final class ComposeVolumes {
             } else if (holdsData(mount, service.peek("build") != null)) {
                 out.mountData(process, path, mount.target());
             } else if (service.peek("build") == null || mount.target().matches("(/usr/local)?/etc/.*")) {
-                files.copy(process, path, mount.source(), mount.target());
+                if (!files.copy(process, path, mount.source(), mount.target())) {
+                    ComposeRestrictions.mountLost(service, mount.target(), out);
+                }
             } else {
+                ComposeRestrictions.mountLost(service, mount.target(), out);
                 out.skip(
                         path,
                         mount.source() + " is not mounted, so " + mount.target()

@@ -11,6 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -32,6 +34,9 @@ public final class Conversion {
     private final List<String> skipped = new ArrayList<>();
     final SecretPool secrets = new SecretPool();
     final List<String> sources = new ArrayList<>();
+
+    /** The settings that were left out although they may restrict access. With any, only {@code --port} creates the route. */
+    final Set<String> lostRestrictions = new TreeSet<>();
 
     @Nullable
     String appName;
@@ -174,6 +179,10 @@ public final class Conversion {
             web = new Web(process, port);
         }
         return web.equals(new Web(process, port));
+    }
+
+    void withdrawHttpRoute() {
+        web = null;
     }
 
     void serveTcp(ProcessDraft process, int port, int listenPort) {

@@ -1,5 +1,6 @@
 package dev.vt.cli.launch.convert;
 
+import dev.vt.manifest.SecretReferences;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -25,7 +26,15 @@ final class Credentials {
                 || VALUE.matcher(value).find();
     }
 
-    static boolean inCommand(List<String> words) {
+    /** Whether a service may admit more clients when this variable is unset. */
+    static boolean mayGuardAccess(String name) {
+        return name.matches("(?i).*(?:PASS|PWD|_PW$|AUTH(?!OR)|TOKEN|SECRET|KEY).*");
+    }
+
+    static boolean inCommand(List<String> command) {
+        List<String> words = command.stream()
+                .map(word -> SecretReferences.replace(word, _ -> "$ "))
+                .toList();
         return OPTION.matcher(String.join(" ", words)).find()
                 || words.stream().anyMatch(word -> VALUE.matcher(word).find());
     }

@@ -1,5 +1,6 @@
 package dev.vt.cli.launch.convert;
 
+import dev.vt.manifest.ReleaseCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,10 @@ final class FlyConverter {
         root.tables("services").forEach(this::service);
         root.tables("mounts").forEach(this::mount);
         Section deploy = root.table("deploy");
-        out.deploy.set("release_command", Values.command(deploy, "release_command"));
+        List<String> names = out.processes.stream().map(process -> process.name).toList();
+        ProcessDraft releasing = out.processes.get(names.indexOf(ReleaseCommand.defaultProcess(names)));
+        out.deploy.set(
+                "release_command", new Substitutions(out, releasing, Map.of()).command(deploy, "release_command"));
         if (deploy.peek("release_command") != null) {
             out.deploy.set(
                     "release_timeout_seconds",
@@ -60,7 +64,7 @@ final class FlyConverter {
         for (String group : table.keys()) {
             Values.name(group).ifPresent(name -> {
                 ProcessDraft process = new ProcessDraft(name);
-                process.settings.set("args", Values.command(table, group));
+                process.settings.set("args", new Substitutions(out, process, Map.of()).command(table, group));
                 groups.put(group, process);
             });
         }

@@ -1,5 +1,6 @@
 package dev.vt.cli.launch.convert;
 
+import dev.vt.manifest.SecretReferences;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -16,21 +17,33 @@ final class Interpolation {
     private static final int MAX_DEPTH = 16;
 
     private final Map<String, String> variables;
+    private final Hiding hiding;
     private @Nullable String missing;
     private boolean credential;
 
-    private Interpolation(Map<String, String> variables) {
+    /** Supplies the text for a variable that is a credential or, with a null value, unset. */
+    @FunctionalInterface
+    interface Hiding {
+        String apply(String name, @Nullable String value);
+    }
+
+    private Interpolation(Map<String, String> variables, Hiding hiding) {
+        this.hiding = hiding;
         this.variables = variables;
     }
 
     /** Returns a String, or a {@link Withheld}. */
     static Object resolve(String value, Map<String, String> variables) {
-        Interpolation one = new Interpolation(variables);
+        Interpolation one = new Interpolation(variables, (_, known) -> Objects.requireNonNullElse(known, ""));
         String text = one.expand(value, 0);
         if (one.missing != null) {
-            return new Withheld.Unresolved(one.missing);
+            return new Withheld.Unresolved(one.missing, value);
         }
-        return one.credential ? new Withheld.Credential(text) : text;
+        return one.credential ? new Withheld.Credential(text, value) : text;
+    }
+
+    static String resolve(Withheld value, Map<String, String> variables, Hiding hiding) {
+        return new Interpolation(variables, hiding).expand(value.source(), 0);
     }
 
     private String expand(String value, int depth) {
@@ -72,10 +85,14 @@ final class Interpolation {
     private String required(String name, @Nullable String value) {
         if (value == null) {
             missing = Objects.requireNonNullElse(missing, name);
-            return "";
+            return hiding.apply(name, null);
         }
-        credential |= Credentials.inVariable(name, value);
-        return value;
+        // A default may contain variables that are already hidden.
+        return SecretReferences.replace(value, SecretReferences::to, part -> {
+            boolean hidden = Credentials.inVariable(name, part);
+            credential |= hidden;
+            return hidden ? hiding.apply(name, part) : part;
+        });
     }
 
     private static int closingBrace(String value, int from) {

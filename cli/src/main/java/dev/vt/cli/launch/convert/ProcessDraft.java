@@ -1,6 +1,7 @@
 package dev.vt.cli.launch.convert;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,10 @@ final class ProcessDraft {
     final SequencedSet<Integer> ports = new LinkedHashSet<>();
     final List<TomlTable> mounts = new ArrayList<>();
     final List<TomlTable> files = new ArrayList<>();
+
+    /** The known values of the secrets that its commands and files refer to, by name. */
+    final Map<String, String> substituted = new LinkedHashMap<>();
+
     int replicas = 1;
     boolean secretFiles;
 

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +39,20 @@ final class SecretPool {
             return Optional.empty();
         }
         values.put(key, Optional.ofNullable(value));
-        Objects.requireNonNull(process.secrets).put(name, key);
+        if (process.secrets != null) {
+            process.secrets.put(name, key);
+        }
         return Optional.of(key);
+    }
+
+    /** Whether the process already has a variable of this name, or a secret with another value. */
+    boolean conflicts(ProcessDraft process, String name, byte @Nullable [] value) {
+        String key = process.secrets == null ? name : process.secrets.get(name);
+        if (key == null) {
+            return process.vars.get(name) != null;
+        }
+        return reserved.contains(key)
+                || (values.containsKey(key) && !Arrays.equals(values.get(key).orElse(null), value));
     }
 
     /** Records a secret that the user must set, for all processes. */

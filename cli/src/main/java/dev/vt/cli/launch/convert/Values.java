@@ -1,10 +1,8 @@
 package dev.vt.cli.launch.convert;
 
-import dev.vt.cli.core.Words;
 import dev.vt.kernel.DurationText;
 import dev.vt.manifest.Sizes;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -64,20 +62,5 @@ public final class Values {
     static Optional<String> signal(String text) {
         return Optional.of(text.toUpperCase(Locale.ROOT).replaceFirst("^SIG", ""))
                 .filter(Set.of("TERM", "INT", "QUIT", "HUP")::contains);
-    }
-
-    /** Reads a command that is either a list of words or one string with shell quoting. */
-    static List<String> command(Section section, String key) {
-        return section.peek(key) instanceof String
-                ? section.scalar(key, Values::words).orElse(List.of())
-                : section.texts(key);
-    }
-
-    private static Optional<List<String>> words(String line) {
-        try {
-            return Optional.of(Words.splitLiterally(line));
-        } catch (IllegalArgumentException unclosedQuote) {
-            return Optional.empty();
-        }
     }
 }

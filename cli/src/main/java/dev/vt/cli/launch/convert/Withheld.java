@@ -5,8 +5,15 @@ sealed interface Withheld {
     /** Why a setting with this value is left out. */
     String reason();
 
+    /** The value as the file has it. */
+    String source();
+
     /** A value with a part that comes from a variable that is named like a credential. */
-    record Credential(String value) implements Withheld {
+    record Credential(String value, String source) implements Withheld {
+        Credential(String value) {
+            this(value, value.replace("$", "$$"));
+        }
+
         @Override
         public String reason() {
             return "it contains a credential, and manifests are stored permanently";
@@ -19,7 +26,7 @@ sealed interface Withheld {
     }
 
     /** A value with a variable that has no value. */
-    record Unresolved(String variable) implements Withheld {
+    record Unresolved(String variable, String source) implements Withheld {
         @Override
         public String reason() {
             return "the variable " + variable + " is not set in .env";

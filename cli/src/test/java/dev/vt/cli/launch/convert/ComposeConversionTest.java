@@ -11,6 +11,7 @@ import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.ManifestResult;
 import dev.vt.manifest.Manifests;
 import dev.vt.manifest.ProcessSpec;
+import dev.vt.manifest.SecretReferences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,7 +165,7 @@ class ComposeConversionTest {
         Result result = convert("services:\n  web:\n    image: shop:1\n    " + setting + "\n");
 
         assertThat(result.text + result.skipped()).doesNotContain("canary");
-        if (setting.startsWith("env")) {
+        if (!setting.matches("(user|volumes).*")) {
             assertThat(result.conversion.secretValues().values())
                     .singleElement()
                     .matches(value -> new String(value, UTF_8).contains("canary"));
@@ -229,7 +230,7 @@ class ComposeConversionTest {
     }
 
     @Test
-    void configurationFilesAreCopiedUnlessTheyHoldACredential() throws IOException {
+    void configurationFilesAreCopiedAndThoseWithACredentialBecomeSecrets() throws IOException {
         String nginx = "server {\n\tlocation / { proxy_pass http://web:8080; return 200 'a\\n'; }\n}\n";
         write("nginx.conf", nginx);
         write("redis.conf", "requirepass canary\n");
@@ -246,11 +247,11 @@ class ComposeConversionTest {
         assertThat(result.process("proxy").files())
                 .containsExactly(
                         new ProcessSpec.File("/etc/nginx/nginx.conf", nginx, false),
+                        new ProcessSpec.File("/etc/redis.conf", "${secret:PROXY_REDIS_CONF}", false),
                         new ProcessSpec.File("/docker-entrypoint-initdb.d/1.sql", "SELECT '''a';\r\n", false));
+        assertThat(result.secret("PROXY_REDIS_CONF")).isEqualTo("requirepass canary\n");
         assertThat(result.skipped())
-                .contains(
-                        "./redis.conf was not copied: it may contain a credential",
-                        "/etc/passwd was not copied: it is outside");
+                .contains("redis.conf may contain a credential", "/etc/passwd was not copied: it is outside");
     }
 
     @Test
@@ -321,7 +322,7 @@ class ComposeConversionTest {
     }
 
     @Test
-    void healthChecksBecomeCommandChecksUnlessTheyAreOffOrHoldACredential() throws IOException {
+    void healthChecksBecomeCommandChecksUnlessTheyAreOff() throws IOException {
         Result result = convert("""
                 services:
                   shell:
@@ -348,10 +349,9 @@ class ComposeConversionTest {
                         Map.of(),
                         List.of("/bin/sh", "-c", "test -e $HOME/up")));
         assertThat(result.process("off").health()).isNull();
-        assertThat(result.process("secret").health()).isNull();
-        assertThat(result.skipped())
-                .contains("services.secret.healthcheck: the command does not run")
-                .doesNotContain("off.health", "shell.health");
+        assertThat(result.process("secret").secretReferences()).containsExactly("SECRET_ARGUMENT");
+        assertThat(result.secret("SECRET_ARGUMENT")).isEqualTo("mysqladmin ping --password=hunter2");
+        assertThat(result.skipped()).doesNotContain(".health");
         assertThat(result.text() + result.skipped()).doesNotContain("hunter2");
     }
 
@@ -374,5 +374,76 @@ class ComposeConversionTest {
                 .contains("unchecked.health]\nport = 80\n")
                 .doesNotContain("worker.health");
         assertThat(result.skipped()).contains("services.worker.healthcheck", "the service has its own command");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            --password ${PASS}            | --password,${secret:PASS}            | --password,canary
+            [-u, 'r://u:$PASS@h', $$PASS] | -u,r://u:${secret:PASS}@h,$PASS      | -u,r://u:canary@h,$PASS
+            -p "${TWO_PASS}"              | -p,${secret:TWO_PASS}                | -p,canary two
+            ${TWO_PASS}                   | ${secret:WEB_ARGUMENT},${secret:WEB_ARGUMENT_2} | canary,two
+            -p ${TOKEN:-${PASS}}          | -p,${secret:PASS}                    | -p,canary
+            -p ${OWN_PASS:-canary}        | -p,${secret:OWN_PASS_2}              | -p,canary
+            --requirepass canary -v       | --requirepass,${secret:WEB_ARGUMENT},-v | --requirepass,canary,-v
+            --token=canary                | --token=${secret:WEB_ARGUMENT}       | --token=canary
+            """)
+    void aCommandWithACredentialRunsAsItDidInCompose(String command, String written, String started)
+            throws IOException {
+        write(".env", "PASS=canary\nTWO_PASS=canary two\n");
+        Result result =
+                convert("services:\n  web:\n    image: a\n    environment: {OWN_PASS: other}\n    command: " + command);
+
+        assertThat(result.process("web").substituteSecrets()).isTrue();
+        assertThat(result.process("web").args()).containsExactly(written.split(",", -1));
+        assertThat(SecretReferences.replace(written, result::secret)).isEqualTo(started);
+        assertThat(result.text + result.skipped()).doesNotContain("canary");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "command: '-p ${PASS}'",
+                "entrypoint: [a, '${PASS:?}']",
+                "healthcheck: {test: [CMD, a, $PASS]}",
+                "environment: [PASS]",
+                "environment: {PASS: $UNSET}"
+            })
+    void anUnsetPasswordMustBeSetBeforeADeploy(String setting) throws IOException {
+        Result result = convert("services: {web: {image: a, " + setting + "}}");
+
+        assertThat(result.process("web").secretReferences()).containsExactly("PASS");
+        assertThat(result.conversion.missingSecrets()).containsExactly("PASS");
+    }
+
+    @Test
+    void aCommandThatCannotBeReadIsRefused() {
+        assertThatThrownBy(() -> convert("services: {web: {image: a, command: --name it's}}"))
+                .hasMessageContaining("services.web.command, or a variable in it, has a quote that is not closed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "labels: ['traefik.http.middlewares.a.basicauth.users=${USERS}']",
+                "labels: {traefik.http.routers.web.middlewares: sso@file}",
+                "volumes: ['../missing:/etc/nginx/.htpasswd']",
+                "configs: [rules]",
+                "env_file: missing.env",
+                "secrets: [missing]",
+                "extends: {file: ../base.yaml, service: a}",
+                "ports: ['${ADDRESS}:80:80']",
+                "ports: ['100.64.0.7:80:80']",
+                "ports: ['192.168.1.2:80:80']",
+                "build: .}, gate: {build: gate, ports: ['80:80'], image: nginx"
+            })
+    void aServiceThatLosesARestrictionIsNotPublished(String setting) throws IOException {
+        String service = "services: {web: {image: a, expose: [80], %s}}";
+        assertThat(convert(service.formatted("volumes: ['/etc/localtime:/etc/localtime']")).text)
+                .contains("[[routes]]");
+
+        Result result = convert(service.formatted(setting));
+
+        assertThat(result.text).doesNotContain("[[routes]]");
+        assertThat(result.skipped()).contains("the app has no route", "--port");
     }
 }

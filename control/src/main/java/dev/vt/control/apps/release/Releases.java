@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
@@ -14,7 +15,9 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.Manifest;
 import java.util.HashSet;
@@ -31,6 +34,9 @@ public final class Releases {
              UNION ALL
              SELECT id, org_id, app_id, env_id, number, p.value ->> 'image_ref', p.value ->> 'image_digest', p.value -> 'resolved_digests'
              FROM releases, jsonb_each(process_images::jsonb) p) images""";
+
+    /** A server below this level would start a process with the reference in place of the secret. */
+    private static final int SUBSTITUTION_LEVEL = 6;
 
     private final StateReader state;
 
@@ -156,6 +162,7 @@ public final class Releases {
      * @param app with an environment for the release of a preview, which no other environment can run
      */
     public Release create(Draft draft, Owner app, ReleaseImages images, Manifest manifest) {
+        requireSupported(manifest);
         String appId = requireNonNull(app.appId());
         ReleaseCommand.Create command = new ReleaseCommand.Create(images, manifest);
         String digest = images.app().imageDigest();
@@ -190,5 +197,15 @@ public final class Releases {
                 manifest.normalized().path("schema_version").asText(),
                 hash,
                 manifest));
+    }
+
+    private void requireSupported(Manifest manifest) {
+        if (manifest.substitutesSecrets() && new Clusters(state).require().featureLevel() < SUBSTITUTION_LEVEL) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.NOT_SUPPORTED,
+                            "substitute_secrets requires feature level " + SUBSTITUTION_LEVEL
+                                    + ", which not all servers support yet")
+                    .withHint("run the same version on every server: vt cluster servers"));
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.vt.control.apps.secret;
 
 import dev.vt.control.framework.resource.StateReader;
+import java.util.List;
 import java.util.Optional;
 
 /** The facade for secrets. It exposes versions and variable names, never values. Thread-safe. */
@@ -21,6 +22,11 @@ public final class Secrets {
                 .bind("env", envId)
                 .map((row, context) -> SecretVersion.of(row))
                 .findOne());
+    }
+
+    /** Returns the names in the current version. */
+    public List<String> keys(String envId) {
+        return current(envId).map(SecretVersion::keys).orElse(List.of());
     }
 
     public Optional<SecretVersion> version(String versionId) {

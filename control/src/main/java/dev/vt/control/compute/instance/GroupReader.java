@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -176,7 +177,7 @@ public final class GroupReader {
                 row.facts.deployId(),
                 null,
                 architectures(found),
-                process.sleepAfterSeconds() > 0 ? List.of(GroupSpec.SLEEP) : List.of(),
+                capabilities(process, process.sleepAfterSeconds() > 0 ? List.of(GroupSpec.SLEEP) : List.of()),
                 resources(process),
                 placement(process.placement(), policy),
                 policy.strategyOr(defaultStrategy.get()),
@@ -190,6 +191,14 @@ public final class GroupReader {
                 row.facts.mounts().stream().map(WorkloadSpec.Mount::volumeId).toList(),
                 process.stop().graceSeconds(),
                 process.secretsRequired() && row.secretsVersionId == null);
+    }
+
+    /** Adds the capabilities that both the instances and the tasks of a process need. */
+    public static List<String> capabilities(ProcessSpec process, List<String> others) {
+        return process.substituteSecrets()
+                ? Stream.concat(others.stream(), Stream.of(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY))
+                        .toList()
+                : others;
     }
 
     public static List<String> architectures(EffectiveProcess.Found found) {

@@ -123,7 +123,7 @@ public final class TaskInstances {
                 null,
                 null,
                 GroupReader.architectures(found),
-                List.of(RunOnce.CAPABILITY),
+                GroupReader.capabilities(process, List.of(RunOnce.CAPABILITY)),
                 GroupReader.resources(process),
                 GroupReader.placement(process.placement(), policy),
                 policy.strategyOr(settings.strategy()),

@@ -39,6 +39,7 @@ public final class TaskWorkloads {
                 process.secretsEnv(),
                 process.secretsFiles(),
                 process.secretsOnly(),
+                process.substituteSecrets(),
                 process.stop(),
                 process.stopSignalFromImage(),
                 process.placement(),

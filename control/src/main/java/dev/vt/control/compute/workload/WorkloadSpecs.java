@@ -99,14 +99,17 @@ public final class WorkloadSpecs {
                                 .map(port -> new WorkloadSpec.Port(port.name(), port.internal(), port.protocol()))
                                 .toList()),
                 health(process.health()),
-                instance.secretsVersionId() == null && !process.secretsRequired()
+                instance.secretsVersionId() == null
+                                && !process.secretsRequired()
+                                && process.secretReferences().isEmpty()
                         ? null
                         : new WorkloadSpec.Secrets(
                                 process.secretsRequired(),
                                 instance.secretsVersionId(),
                                 process.secretsEnv(),
                                 process.secretsFiles(),
-                                process.secretsOnly()),
+                                process.secretsOnly(),
+                                process.secretReferences()),
                 instance.mounts(),
                 new WorkloadSpec.Lifecycle(
                         process.stop().signal(),
@@ -124,6 +127,9 @@ public final class WorkloadSpecs {
     }
 
     private static String version(ProcessSpec process) {
+        if (!process.secretReferences().isEmpty()) {
+            return WorkloadSpec.V4;
+        }
         ProcessSpec.Health health = process.health();
         boolean newerCheck = health != null
                 && !(health.headers().isEmpty() && health.command().isEmpty());

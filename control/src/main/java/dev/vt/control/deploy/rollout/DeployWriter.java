@@ -7,6 +7,7 @@ import dev.vt.control.apps.registry.RegistryContent;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.apps.scale.Scales;
+import dev.vt.control.apps.secret.ReferencedSecrets;
 import dev.vt.control.apps.secret.SecretVersion;
 import dev.vt.control.apps.secret.Secrets;
 import dev.vt.control.compute.task.Tasks;
@@ -247,6 +248,12 @@ final class DeployWriter {
                         .correlatedWith(id));
         if (!started) {
             newest.ifPresent(deploy -> draft.id("deploy", deploy.id()).resource(deploy.id()));
+            return Optional.empty();
+        }
+        Optional<Problem> missing = ReferencedSecrets.missing(
+                env, release.manifest().effective(env.name()), plan.sets(), gate != null, secrets.keys(env.id()));
+        if (missing.isPresent()) {
+            draft.refuse(missing.get());
             return Optional.empty();
         }
         if (needsApproval) {

@@ -71,7 +71,8 @@ public final class FakeNode {
                 .put("overhead_bytes", 0)
                 .put("max_disks", 8)
                 .putArray("capabilities")
-                .add(RunOnce.CAPABILITY);
+                .add(RunOnce.CAPABILITY)
+                .add(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY);
         applied(system.asSystem("test", draft -> {
             id[0] = draft.newId("node");
             ObjectNode payload = Json.object().put("name", "node-" + ordinal).put("token_id", draft.newId("etk"));

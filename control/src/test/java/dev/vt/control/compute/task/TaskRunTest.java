@@ -17,6 +17,7 @@ import dev.vt.kernel.Json;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -158,5 +159,37 @@ class TaskRunTest {
     private void advanceOneHour(TaskFixture f, String app) {
         server.advance(Duration.ofHours(1));
         f.shop.another(app).deployed("one", Shop.MANIFEST.replace("shop.example", app + ".example"));
+    }
+
+    @Test
+    void aSubstitutedSecretMustExistAndOnlyItsNameIsInThePlan() {
+        TaskFixture f = new TaskFixture(server);
+        f.shop.confirmNone();
+        String release = f.shop.released(
+                "one",
+                scheduled.replace(
+                        "[\"report\"]",
+                        "['report', '${secret:PASS}']\nsubstitute_secrets = true\nsecrets.only = ['PASS=KEY']"));
+        assertThat(f.shop.deploy(release).json().toString()).contains("secrets_missing", "vt secrets set KEY --env");
+
+        String secrets = f.shop.env() + "/secrets";
+        f.shop.client()
+                .patch(
+                        secrets,
+                        Json.object()
+                                .set("set", Json.object().put("KEY", "hunter2").put("OTHER", "a")));
+        f.untilDeploy(f.shop.deploy(release).id(), "succeeded");
+        WorkloadSpec workload = f.node.workload(
+                f.instanceOf(f.run(command().put("process_type", "report")).id()));
+
+        assertThat(workload.specVersion()).isEqualTo(WorkloadSpec.V4);
+        assertThat(workload.secrets())
+                .extracting(WorkloadSpec.Secrets::substitute)
+                .isEqualTo(List.of("PASS"));
+        assertThat(workload + server.everyColumn()).doesNotContain("hunter2");
+        assertThat(f.shop.client()
+                        .patch(secrets, Json.object().set("set", Json.object().putNull("KEY")))
+                        .code())
+                .isEqualTo("secrets_missing");
     }
 }
