@@ -23,6 +23,7 @@ final class TaskGoldens extends GoldenCases {
             {"type":"log","cursor":"boot_1:2","stream":"stdout","line":"one ","partial":true}
             {"type":"log","cursor":"boot_1:3","stream":"stderr","line":"a warning"}
             {"type":"log","cursor":"boot_1:4","stream":"stdout","line":"bGluZQ==","encoding":"base64"}
+            {"type":"log","cursor":"boot_1:5","stream":"system","line":"exited (code 0)"}
             """;
 
     private static String task(String status, String exitCode, String reason, String detail) {
@@ -68,6 +69,19 @@ final class TaskGoldens extends GoldenCases {
                 runs(LINES).andThen(api -> api.then(OUTPUT, 200, done(SUCCEEDED, true))));
         text("run-detach", "run --detach --process web -- rake db:seed", runs(""));
         text("run-no-command", "run");
+        Consumer<StubApi> redacted = runs(LINES.replace("one ", "[redacted:BUCKET] ") + done(SUCCEEDED, true));
+        text("run-redacted", "run -- pg_dump", redacted);
+        text("run-redacted-allowed", "run --allow-redacted -- pg_dump", redacted);
+        text("tasks-logs-redacted", "tasks logs " + TASK, redacted);
+        text(
+                "run-redacted-stderr",
+                "run -- pg_dump",
+                runs(LINES.replace("a warning", "[redacted:BUCKET]") + done(SUCCEEDED, true)));
+        text(
+                "run-start-missing",
+                "run -- pg_dump",
+                runs(LINES.replace("\"boot_1:1\"", "\"boot_1:9\",\"seq\":9") + done(SUCCEEDED, true)));
+        text("tasks-logs-expired", "tasks logs " + TASK, runs(done(SUCCEEDED, true)));
         text(
                 "run-protected",
                 "run -- ls",

@@ -92,7 +92,8 @@ public final class Main {
                             }
                         },
                         "interrupt"));
-        return Cli.run(shell(interrupts), args);
+        Shell shell = shell(interrupts);
+        return OutputCheck.exitCode(Cli.run(shell, args), shell.out(), Path.of("/dev/stdout"), shell.err());
     }
 
     static Shell shell(Interrupts interrupts) {

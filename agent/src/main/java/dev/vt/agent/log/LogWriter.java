@@ -35,6 +35,10 @@ final class LogWriter {
     private String boot = "";
     private long size;
     private long lastSeq;
+
+    /** The last sequence number that the guest sent in this boot, stored or not. */
+    private long receivedSeq;
+
     private long lastTs;
     private boolean retired;
     /** When lines last arrived, whether stored or not. Written under the lock; any thread may read. */
@@ -64,6 +68,7 @@ final class LogWriter {
             throws IOException {
         ensureBoot(bootId);
         usedMs = nowMs;
+        receivedSeq = records.isEmpty() ? receivedSeq : records.getLast().seq();
         long ts = Math.max(nowMs, lastTs);
         long before = lastSeq;
         ByteArrayOutputStream batch = new ByteArrayOutputStream(1024);
@@ -153,6 +158,11 @@ final class LogWriter {
         long ts = Math.max(nowMs, lastTs);
         ByteArrayOutputStream batch = new ByteArrayOutputStream(256);
         long before = lastSeq;
+        if (receivedSeq > lastSeq) {
+            // The disk failed for the last lines, and no later line reveals that.
+            Segment.frame(new LogEntry.Gap(ts, lastSeq + 1, receivedSeq, "quota").toBytes(), batch);
+            lastSeq = receivedSeq;
+        }
         lastSeq++;
         Segment.frame(new LogEntry.Line(ts, lastSeq, "system", text, false, false, false).toBytes(), batch);
         write(origin, batch, ts, before);
@@ -252,6 +262,7 @@ final class LogWriter {
         close();
         boot = bootId;
         lastSeq = 0;
+        receivedSeq = 0;
         lastTs = 0;
         size = 0;
         Optional<Segment> last = Segment.list(directory).stream()

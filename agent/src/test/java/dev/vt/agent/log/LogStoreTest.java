@@ -101,6 +101,17 @@ class LogStoreTest {
     }
 
     @Test
+    void lastLinesThatTheDiskRefusedAreAGap() throws Exception {
+        LogStore store = store();
+        Files.writeString(directory.resolve("inst_1"), "in the way");
+        store.append(ORIGIN, "boot_1", List.of(line(1, "a"), line(2, "b")));
+        Files.delete(directory.resolve("inst_1"));
+        store.system(ORIGIN, "boot_1", "exited (code 0)");
+
+        assertThat(read(store, query()).getFirst().path("count").asLong()).isEqualTo(2);
+    }
+
+    @Test
     void linesRepeatedAfterAResyncAreStoredOnce() throws Exception {
         LogStore store = store();
         store.append(ORIGIN, "boot_1", List.of(line(1, "a"), line(2, "b")));

@@ -60,7 +60,7 @@ final class ExecCommand extends VtCommand {
                     session,
                     session.target().orgPath() + "/instances/" + instance + "/exec",
                     instance,
-                    shell ? List.of() : tail,
+                    tail,
                     TERMINAL_GRACE);
         });
     }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -61,6 +62,9 @@ final class RunCommand extends VtCommand {
             paramLabel = "TEXT",
             description = "Reason for running the command; required in protected environments")
     private @Nullable String reason;
+
+    @Mixin
+    private RedactionCheck redaction;
 
     /**
      * Replaces the help text of the global {@code --timeout} flag, which limits the task's run time in this command.
@@ -128,7 +132,7 @@ final class RunCommand extends VtCommand {
         output.notice("task " + id);
         Optional<TaskOutput.Result> result = output.copy(true, Instant.MAX);
         if (result.isPresent()) {
-            return exitCode(output, result.get());
+            return exitCode(session, output, result.get());
         }
         String cancel = session.target().orgPath() + "/tasks/" + id + "/cancel";
         ignoringInterrupts(session)
@@ -149,9 +153,13 @@ final class RunCommand extends VtCommand {
         }
     }
 
-    private static int exitCode(TaskOutput output, TaskOutput.Result result) {
+    private int exitCode(Session session, TaskOutput output, TaskOutput.Result result) {
         Doc task = result.task();
         if (task.str("status").equals("succeeded")) {
+            redaction.requireExact(session, result);
+            if (!result.complete()) {
+                output.notice("-- for exact output, use: " + RedactionCheck.EXACT_WAY);
+            }
             return result.complete() ? 0 : CliError.EXEC_FAILED;
         }
         output.notice("task " + task.str("id") + " " + TaskText.ending(task));

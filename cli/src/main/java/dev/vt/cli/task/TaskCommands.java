@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -88,11 +89,17 @@ final class TaskCommands {
                 description = "Follow the output until the task finishes; Ctrl-C does not cancel the task")
         private boolean follow;
 
+        @Mixin
+        private RedactionCheck redaction;
+
         @Override
         protected int run(Session session) {
             return new TaskOutput(session, requireId(id), session.out(), globals.isJson())
                     .copy(follow, Instant.MAX)
-                    .map(result -> result.complete() ? 0 : 1)
+                    .map(result -> {
+                        redaction.requireExact(session, result);
+                        return result.complete() ? 0 : 1;
+                    })
                     .orElse(0);
         }
     }

@@ -14,19 +14,26 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Copies the output of a task to local streams, byte for byte, and resumes after a lost connection. Used by one thread. */
+/** Copies the output of a task to local streams as the node stored it, and resumes after a lost connection. Used by one thread. */
 final class TaskOutput {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_OUTAGE = Duration.ofMinutes(5);
+    private static final Pattern REDACTION = Pattern.compile("\\[redacted:([\\w.-]{1,128})]");
+
+    /** Starts the line with which the node ends the log of a command that exited. */
+    private static final String LAST_LINE = "exited (";
 
     /**
      * The finished task.
      *
      * @param complete false if output is missing; a warning has been printed
+     * @param redacted the first secret that was redacted from standard output, if any
      */
-    record Result(Doc task, boolean complete) {}
+    record Result(Doc task, boolean complete, @Nullable String redacted) {}
 
     private final Session session;
     private final String taskId;
@@ -36,6 +43,8 @@ final class TaskOutput {
     private String lastNotice = "";
     private boolean complete = true;
     private boolean stderrMidLine;
+    private boolean reachedEnd;
+    private @Nullable String redacted;
     private Instant lastReceived;
     private @Nullable Result result;
 
@@ -104,6 +113,9 @@ final class TaskOutput {
     private void accept(Doc object) {
         lastReceived = now();
         String type = object.str("type");
+        if (cursor.isEmpty() && object.number("seq") > 1) {
+            incomplete("the start of the output is no longer stored on the node");
+        }
         if (!object.str("cursor").isEmpty()) {
             cursor = object.str("cursor");
         }
@@ -118,8 +130,10 @@ final class TaskOutput {
                 if (!object.flag("complete")) {
                     incomplete("node " + session.labels().of(object.str("task.node_id"))
                             + " is unreachable, so output may be missing");
+                } else if (!reachedEnd && object.str("task.status").equals("succeeded")) {
+                    incomplete("the end of the output has expired, or the node could not store it");
                 }
-                result = new Result(object.get("task"), complete);
+                result = new Result(object.get("task"), complete, redacted);
             }
             default -> {}
         }
@@ -127,14 +141,19 @@ final class TaskOutput {
 
     private void write(Doc record) {
         String stream = record.str("stream");
+        reachedEnd |= stream.equals("system") && record.str("line").startsWith(LAST_LINE);
         if (json || stream.equals("system")) {
             return;
         }
         PrintStream target = stream.equals("stderr") ? session.err() : stdout;
-        target.writeBytes(
-                record.str("encoding").equals("base64")
-                        ? Base64.getDecoder().decode(record.str("line"))
-                        : record.str("line").getBytes(StandardCharsets.UTF_8));
+        byte[] bytes = record.str("encoding").equals("base64")
+                ? Base64.getDecoder().decode(record.str("line"))
+                : record.str("line").getBytes(StandardCharsets.UTF_8);
+        target.writeBytes(bytes);
+        if (redacted == null && stream.equals("stdout")) {
+            Matcher mark = REDACTION.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
+            redacted = mark.find() ? mark.group(1) : null;
+        }
         boolean endsLine = !record.flag("truncated") && !record.flag("partial");
         if (endsLine) {
             target.write('\n');
