@@ -30,7 +30,7 @@ class ReleasedEventsTest {
     static final TestServer server = TestServer.still();
 
     @ParameterizedTest
-    @CsvSource({"b118f669, 183", "cbc874ef, 283"})
+    @CsvSource({"b118f669, 183", "cbc874ef, 283", "6be5845c, 383"})
     void everyReleasedSampleIsStillReplayed(String release, int count) throws IOException {
         List<JsonNode> released = samples(release);
 
@@ -47,7 +47,7 @@ class ReleasedEventsTest {
 
     /** Any other event would halt a server of the release, and a missing one would disable a feature during an upgrade. */
     @ParameterizedTest
-    @CsvSource({"b118f669, 3", "cbc874ef, 4"})
+    @CsvSource({"b118f669, 3", "cbc874ef, 4", "6be5845c, 5"})
     void theFeatureLevelOfAReleaseAllowsExactlyItsEvents(String release, int level) throws IOException {
         EventSchemas schemas = server.control().eventSchemas();
         Set<String> allowed = new TreeSet<>();

@@ -18,7 +18,7 @@ import java.util.Set;
  */
 public final class FeatureLevels {
     /** The feature level of this version. */
-    public static final int SUPPORTED = 5;
+    public static final int SUPPORTED = 6;
 
     private FeatureLevels() {}
 

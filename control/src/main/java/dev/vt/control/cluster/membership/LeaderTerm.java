@@ -168,7 +168,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
             events.add(joined());
             // A restored cluster may be at an older level, which only a leader can raise.
             if (!self.region().isEmpty()
-                    && cluster.map(Cluster::featureLevel).orElse(FeatureLevels.SUPPORTED) == FeatureLevels.SUPPORTED) {
+                    && cluster.map(Cluster::featureLevel).orElse(FeatureLevels.SUPPORTED) >= Servers.REGION_LEVEL) {
                 events.add(Servers.region(self.serverId(), self.region()));
             }
         }

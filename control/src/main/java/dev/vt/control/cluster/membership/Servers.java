@@ -24,6 +24,9 @@ import org.jdbi.v3.core.Handle;
 
 /** The facade for servers: looks them up and builds their events. Thread-safe. */
 public final class Servers {
+    /** The feature level that introduced the regions of servers. */
+    static final int REGION_LEVEL = 5;
+
     /**
      * A server that has not left the cluster.
      *

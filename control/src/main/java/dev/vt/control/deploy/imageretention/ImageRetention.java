@@ -7,7 +7,6 @@ import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.blob.BlobUpkeep;
 import dev.vt.control.cluster.config.section.RegistrySection;
 import dev.vt.control.cluster.membership.ClusterCondition;
-import dev.vt.control.cluster.membership.FeatureLevels;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
@@ -36,6 +35,9 @@ public final class ImageRetention implements Feature, Reconciler {
     private static final Duration PERIOD = Duration.ofHours(1);
     /** Per repository and run, for freeing and for restoring. Both fit into one batch. */
     private static final int MAX_MANIFESTS = 80;
+
+    /** The feature level that introduced image retention. */
+    private static final int FEATURE_LEVEL = 5;
 
     private static final String RECORD_KIND = "image_retention";
     private static final String ANNOUNCED_AT = "announced_at";
@@ -78,7 +80,7 @@ public final class ImageRetention implements Feature, Reconciler {
     public ReconcileReport reconcile() {
         RegistrySection config = cluster.committedConfig().registry();
         List<String> ids = registry.repositoryIds();
-        if (ids.isEmpty() || cluster.store.featureLevel() < FeatureLevels.SUPPORTED) {
+        if (ids.isEmpty() || cluster.store.featureLevel() < FEATURE_LEVEL) {
             return ReconcileReport.NOTHING;
         }
         Instant now = cluster.context.clock().instant();
