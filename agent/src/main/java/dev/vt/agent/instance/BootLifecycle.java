@@ -213,6 +213,10 @@ final class BootLifecycle {
                 state.note(known.withBoot(boot.withOutcome(outcome)));
             }
             end();
+        } else if (known.phase().hasVm()) {
+            // The guest reported its start first, so its workload runs and only the channel is missing.
+            watch();
+            link.reopenNow(now());
         }
     }
 

@@ -388,6 +388,21 @@ class InstanceActorTest extends SimulatedInstances {
     }
 
     @Test
+    void aGuestThatStartedBeforeItsBootJobFailedIsStillWatched() {
+        lastBootStep = () -> {
+            Await.until("started", () -> instances.views().stream().anyMatch(view -> view.phase() == Phase.STARTING));
+            throw new IllegalStateException("scripted failure after the start");
+        };
+        // The boots of smaller guests are not reported to the kernel bundles.
+        instances.desire(Workloads.of(ID).memory(128L << 20).running(1));
+        Await.until("the channel is reopened", this::channelOpen);
+
+        host.crash(ID);
+
+        awaitPhase(Phase.BACKOFF);
+    }
+
+    @Test
     void aStopAppliesEvenIfItsSpecHasChanged() {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);

@@ -70,6 +70,7 @@ abstract class SimulatedInstances {
     Instances instances;
     SnapshotStarts snapshots;
     volatile Path kernel = Path.of("sim");
+    volatile Runnable lastBootStep = () -> {};
     StandbyVms standbys;
     List<StandbyShape> standbyShapes = List.of();
     long hostMemory = 1L << 40;
@@ -177,7 +178,17 @@ abstract class SimulatedInstances {
                 memory,
                 snapshots,
                 standbys,
-                name -> kernel,
+                new BootResources.Kernels() {
+                    @Override
+                    public Path bundle(Optional<String> name) {
+                        return kernel;
+                    }
+
+                    @Override
+                    public void booted(Path bundle, boolean failed) {
+                        lastBootStep.run();
+                    }
+                },
                 instanceId -> {},
                 1);
         NodeServices.Probe probe = (spec, health, channel) -> {
