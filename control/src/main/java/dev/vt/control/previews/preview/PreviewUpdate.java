@@ -27,6 +27,7 @@ import dev.vt.manifest.Manifest;
 import dev.vt.manifest.PreviewManifest;
 import dev.vt.manifest.ProcessSpec;
 import dev.vt.manifest.Sizes;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -69,12 +70,12 @@ record PreviewUpdate(PreviewServices services, Request request, Manifest branch,
         services.previews().of(app.id()).stream()
                 .filter(preview -> preview.name().equals(request.name()))
                 .findFirst()
-                .ifPresentOrElse(preview -> update(draft, app, policy, preview), () -> create(draft, app, policy));
+                .ifPresentOrElse(preview -> update(draft, policy, preview), () -> create(draft, app, policy));
     }
 
     private void create(Draft draft, App app, PreviewPolicy.Settings policy) {
         Owner env = Envs.create(draft, app.owner(), request.name(), false);
-        Preview.Revision revision = revision(draft, app, env, policy, 0);
+        Preview.Revision revision = revision(draft, LaunchFeature.label(app.name(), request.name(), requireNonNull(env.envId())), env, policy, 0);
         // Counted after the release has chosen its number: a concurrent creation claims the same one, so this attempt
         // is repeated.
         if (services.previews().of(app.id()).size() >= policy.maxPreviews()) {
@@ -89,7 +90,7 @@ record PreviewUpdate(PreviewServices services, Request request, Manifest branch,
                 .create(new PreviewEvent.Created(request.name(), revision));
     }
 
-    private void update(Draft draft, App app, PreviewPolicy.Settings policy, Preview preview) {
+    private void update(Draft draft, PreviewPolicy.Settings policy, Preview preview) {
         if (preview.phase() == Preview.Phase.DELETING) {
             throw refusal(
                     ErrorCode.INVALID_STATE,
@@ -107,12 +108,14 @@ record PreviewUpdate(PreviewServices services, Request request, Manifest branch,
             draft.resource(preview.id());
             return;
         }
-        Preview.Revision revision = revision(draft, app, preview.owner(), policy, last);
+        // Links to the preview stay valid if the app has been renamed.
+        String label = URI.create(preview.revision().url()).getAuthority().split("\\.", 2)[0];
+        Preview.Revision revision = revision(draft, label, preview.owner(), policy, last);
         preview.edit(draft).update(new PreviewEvent.Updated(revision));
     }
 
     private Preview.Revision revision(
-            Draft draft, App app, Owner env, PreviewPolicy.Settings policy, long lastSequence) {
+            Draft draft, String label, Owner env, PreviewPolicy.Settings policy, long lastSequence) {
         String domain = services.appDomain().get();
         if (domain.isEmpty()) {
             throw refusal(
@@ -121,7 +124,7 @@ record PreviewUpdate(PreviewServices services, Request request, Manifest branch,
                     "vt config set edge.app_domain=apps.example.com");
         }
         String envId = requireNonNull(env.envId());
-        String hostname = LaunchFeature.label(app.name(), request.name(), envId) + "." + domain;
+        String hostname = label + "." + domain;
         PreviewManifest.Derived derived = new PreviewManifest(request.name(), hostname, policy.sleepAfterSeconds())
                 .derive(branch)
                 .orElseThrow(() -> refusal(
