@@ -94,7 +94,9 @@ final class PlatformRegistryAuth implements RegistryAuth {
             implements RegistryAccess {
         @Override
         public boolean allows(String repository, Action action) {
-            String orgId = orgByName.get(repository.substring(0, Math.max(0, repository.indexOf('/'))));
+            String named = orgByName.get(repository.substring(0, Math.max(0, repository.indexOf('/'))));
+            // A repository stays with its org through a rename. The next org with that name does not inherit it.
+            String orgId = repositories.owner(repository).orElse(named);
             String scope = action != Action.DELETE && PreviewRepository.matches(repository)
                     ? "previews:write"
                     : switch (action) {
@@ -102,12 +104,10 @@ final class PlatformRegistryAuth implements RegistryAuth {
                         case PUSH, DELETE -> "releases:write";
                     };
             return orgId != null
+                    && orgByName.containsValue(orgId)
                     && caller.may(scope, locations.of(orgId, repository))
-                    // Org names can be reused, but the new org does not inherit the old one's repositories.
-                    && repositories
-                            .owner(repository)
-                            .filter(owner -> !owner.equals(orgId))
-                            .isEmpty();
+                    // A member of both orgs would write to another one than the path names.
+                    && (action == Action.PULL || named == null || named.equals(orgId));
         }
 
         @Override

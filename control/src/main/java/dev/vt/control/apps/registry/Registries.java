@@ -19,6 +19,7 @@ import dev.vt.kernel.ProblemException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -87,9 +88,9 @@ public final class Registries {
         return wiring.pullTokens().issue(repository);
     }
 
-    /** False if another org owns the repository, which it created under the same org name. */
-    boolean builtInMayBelongTo(String orgId, String repository) {
-        return Repositories.owner(wiring.state(), repository).map(orgId::equals).orElse(true);
+    /** Returns the org that created a repository, whatever its name is now. */
+    Optional<String> builtInOwner(String repository) {
+        return Repositories.owner(wiring.state(), repository);
     }
 
     /**

@@ -46,7 +46,8 @@ public final class TenantImages implements ImageLookup {
             return external(org.orgId(), reference, parsed.registry());
         }
         String name = orgName.apply(org.orgId()).orElse("");
-        if (!parsed.path().startsWith(name + "/") || !registries.builtInMayBelongTo(org.orgId(), parsed.path())) {
+        boolean own = registries.builtInOwner(parsed.path()).map(org.orgId()::equals).orElse(parsed.path().startsWith(name + "/"));
+        if (!own) {
             throw new ProblemException(Problem.of(
                             ErrorCode.IMAGE_NOT_FOUND,
                             "there is no image " + reference + " in this org's part of the registry")
