@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the actions that {@link VolumePlanner} planned for a deploy to that deploy's draft. Used by one thread. */
@@ -110,6 +111,17 @@ final class DeployedVolumes {
                 .within(regions == null ? volumes.regions().of(env.id(), process) : regions);
     }
 
+    /** An app in another project, or one that has since been renamed, may have a volume with the preferred name. */
+    private String unusedName(String preferred) {
+        Set<String> taken = new TreeSet<>(volumes.namesStartingWith(Objects.requireNonNull(env.row().orgId()), preferred));
+        made.values().forEach(volume -> taken.add(volume.name()));
+        String name = preferred;
+        for (int number = 2; taken.contains(name); number++) {
+            name = preferred + "-" + number;
+        }
+        return name;
+    }
+
     private void create(VolumeAction.Create create) {
         Choice.Home home = homes.get(key(create));
         if (home == null) {
@@ -118,7 +130,7 @@ final class DeployedVolumes {
         }
         String id = draft.newId("vol");
         VolumeDefinition definition = new VolumeDefinition(
-                appName + "-" + env.name() + "-" + create.manifestName(),
+                unusedName(appName + "-" + env.name() + "-" + create.manifestName()),
                 create.sizeBytes(),
                 VolumeDefinition.FILESYSTEM,
                 VolumeWriter.fsUuid(id),
