@@ -102,9 +102,12 @@ class PreviewLifecycleTest {
     @Test
     void aPreviewKeepsItsUrlWhenItsAppIsRenamed() {
         String url = up(ci, "pr-1", 1, MANIFEST).resource().findValue("url").asText();
-        assertThat(admin.patch(shop.app(), Json.object().put("name", "store")).status()).isEqualTo(200);
+        assertThat(admin.patch(shop.app(), Json.object().put("name", "store")).status())
+                .isEqualTo(200);
 
-        assertThat(up(ci, "pr-1", 2, MANIFEST).resource().findValue("url").asText()).isEqualTo(url).startsWith("https://shop-pr-1-");
+        assertThat(up(ci, "pr-1", 2, MANIFEST).resource().findValue("url").asText())
+                .isEqualTo(url)
+                .startsWith("https://shop-pr-1-");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.vt.control.apps.desired;
 
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.env.NameHistory;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.framework.http.OrgScope;
@@ -72,12 +73,37 @@ public final class DesiredReleases {
             if (id != null) {
                 Release release = known.computeIfAbsent(id, wanted -> releases.require(org, wanted));
                 manifests
-                        .computeIfAbsent(id, wanted -> release.manifest().effective(env.name()))
+                        .computeIfAbsent(
+                                id + desired.effectiveHash(), _ -> effective(env, release, desired.effectiveHash()))
                         .process(desired.processType())
                         .ifPresent(spec -> out.put(desired.processType(), new DesiredProcess(desired, release, spec)));
             }
         }
         return out;
+    }
+
+    /** Returns a release's manifest with the overrides that a deploy planned, even if the environment has another name now. */
+    public EffectiveManifest effective(Env env, Release release, String effectiveHash) {
+        EffectiveManifest current = release.manifest().effective(env.name());
+        return release.manifest().environments().isEmpty() || current.hash().equals(effectiveHash)
+                ? current
+                : state.read(handle -> overridesName(handle, env.id(), release.id(), effectiveHash))
+                        .map(release.manifest()::effective)
+                        .orElse(current);
+    }
+
+    /** Returns the newest name of a renamed environment that gives the release this effective hash. If empty, the current name applies. */
+    public static Optional<String> overridesName(Handle handle, String envId, String releaseId, String effectiveHash) {
+        List<String> names = NameHistory.names(handle, envId);
+        return names.size() < 2
+                ? Optional.empty()
+                : Releases.find(handle, releaseId)
+                        .flatMap(release -> names.stream()
+                                .filter(name -> release.manifest()
+                                        .effective(name)
+                                        .hash()
+                                        .equals(effectiveHash))
+                                .findFirst());
     }
 
     public Optional<DesiredProcess> process(Env env, String processType) {

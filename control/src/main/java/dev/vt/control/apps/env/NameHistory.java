@@ -2,6 +2,8 @@ package dev.vt.control.apps.env;
 
 import static java.util.Objects.requireNonNull;
 
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,6 +30,27 @@ public final class NameHistory {
                 .map((row, context) -> new Naming(row.getString(1), row.getString(2), row.getLong(3)))
                 .collect(Collectors.groupingBy(Naming::id));
         return envs.stream().collect(Collectors.toMap(Env::id, env -> replay(parts(env), namings)));
+    }
+
+    /** Returns all names that an environment has had, starting with the current one. */
+    public static List<String> names(Handle handle, String envId) {
+        return handle.select(
+                        "SELECT name FROM name_history WHERE id = ? GROUP BY name ORDER BY max(last_event_id) DESC",
+                        envId)
+                .mapTo(String.class)
+                .list();
+    }
+
+    /** Returns the environment with the name that it had at a time. */
+    public static Env asOf(Handle handle, Env env, Instant time) {
+        return handle.select(
+                        "SELECT name FROM name_history WHERE id = ? AND named_at <= ? ORDER BY last_event_id DESC LIMIT 1",
+                        env.id(),
+                        time.atOffset(ZoneOffset.UTC))
+                .mapTo(String.class)
+                .findOne()
+                .map(name -> new Env(env.row(), name, env.guarded(), env.logDays(), env.logRedaction()))
+                .orElse(env);
     }
 
     private static List<String> parts(Env env) {

@@ -46,7 +46,10 @@ public final class TenantImages implements ImageLookup {
             return external(org.orgId(), reference, parsed.registry());
         }
         String name = orgName.apply(org.orgId()).orElse("");
-        boolean own = registries.builtInOwner(parsed.path()).map(org.orgId()::equals).orElse(parsed.path().startsWith(name + "/"));
+        boolean own = registries
+                .builtInOwner(parsed.path())
+                .map(org.orgId()::equals)
+                .orElse(parsed.path().startsWith(name + "/"));
         if (!own) {
             throw new ProblemException(Problem.of(
                             ErrorCode.IMAGE_NOT_FOUND,

@@ -1,6 +1,7 @@
 package dev.vt.control.compute.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.compute.workload.EffectiveProcess;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
@@ -216,9 +217,16 @@ final class GroupRows {
         String processType = payload.path("process_type").asText();
         ensure(event, tx, processType);
         // The environment's name at deploy time selects the overrides, so a later rename restarts nothing.
+        // A rollback can return to those of a former name.
+        Optional<String> overrides = DesiredReleases.overridesName(
+                tx,
+                event.aggregate().id(),
+                payload.path("release_id").asText(""),
+                payload.path("effective_hash").asText());
         group(event, tx, processType, """
                         release_id = :release, deploy_id = :deploy, deploy_event_id = :event, effective_hash = :hash,
-                        env_name = (SELECT name FROM env_placement WHERE env_id = :env)""")
+                        env_name = coalesce(:overrides, (SELECT name FROM env_placement WHERE env_id = :env))""")
+                .bind("overrides", overrides.orElse(null))
                 .bind("release", text(payload, "release_id"))
                 .bind("deploy", text(payload, "deploy_id"))
                 .bind("hash", text(payload, "effective_hash"))

@@ -92,7 +92,7 @@ final class AutoRollback implements Reconciler {
         }
         EffectiveManifest manifest = releases.require(org, deploy.releaseId())
                 .manifest()
-                .effective(env.get().name());
+                .effective(deploys.namedAsIn(deploy, env.get()).name());
         return deploy.processTypes().stream()
                 .flatMap(process -> manifest.process(process).stream())
                 .anyMatch(process -> process.deploy().autoRollback());

@@ -115,7 +115,14 @@ final class DeployWriter {
                     .withHint("vt deploy"));
         }
         registry.requireImages(release);
-        return plan(env, release.id(), "v" + release.number(), release.images(), release.manifest(), only, rollback);
+        return plan(
+                rollback ? deploys.namedAsForRelease(release.id(), env) : env,
+                release.id(),
+                "v" + release.number(),
+                release.images(),
+                release.manifest(),
+                only,
+                rollback);
     }
 
     /** @throws ProblemException if the manifest requests something that the cluster or the tenant cannot have */
@@ -161,7 +168,8 @@ final class DeployWriter {
         if (!rollback) {
             regions.requireVolumesInPlace(env.id(), running);
         }
-        return plan.withWarnings(regions.warnings(env.id(), running));
+        return plan.withWarnings(regions.warnings(env.id(), running))
+                .withWarnings(deploys.renameWarnings(env, manifest));
     }
 
     DeployHistory history(Env env) {
@@ -274,7 +282,8 @@ final class DeployWriter {
         } else {
             // Dry-run the plan first, so that a deploy that would be refused does not run a migration.
             draft.rehearse(trial -> apply(trial, env, release, plan, id));
-            ReleaseCommand command = release.manifest().effective(env.name()).releaseCommand();
+            ReleaseCommand command =
+                    desired.effective(env, release, plan.effectiveHash()).releaseCommand();
             tasks.createRelease(draft, gate.taskId(), env, release.id(), id, Objects.requireNonNull(command));
             draft.id("task", gate.taskId());
         }
@@ -288,7 +297,8 @@ final class DeployWriter {
     /** Applies a deploy whose release command has succeeded. It is planned again, because the environment may have changed. */
     void resume(Draft draft, Env env, Release release, Deploy deploy) {
         DeployGate gate = Objects.requireNonNull(deploy.gate());
-        DeployPlan plan = plan(env, release, gate.partial() ? Set.copyOf(deploy.processTypes()) : Set.of());
+        DeployPlan plan = plan(
+                deploys.namedAsIn(deploy, env), release, gate.partial() ? Set.copyOf(deploy.processTypes()) : Set.of());
         List<String> unconfirmed = new ArrayList<>(DeployGate.removals(plan));
         unconfirmed.removeAll(gate.removals());
         if (!unconfirmed.isEmpty()) {
@@ -310,7 +320,7 @@ final class DeployWriter {
         if (!plan.clamps().isEmpty()) {
             draft.append(scales.clamped(env, plan.clamps()).correlatedWith(id));
         }
-        EffectiveManifest effective = release.manifest().effective(env.name());
+        EffectiveManifest effective = desired.effective(env, release, plan.effectiveHash());
         volumes.apply(
                 draft,
                 env,

@@ -1,12 +1,15 @@
 package dev.vt.control.deploy.rollout;
 
+import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.env.NameHistory;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.Manifest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +127,38 @@ public final class Deploys {
                 .bind("count", count)
                 .mapTo(String.class)
                 .set();
+    }
+
+    /** Returns the environment with the name that it had when the deploy was created, which selects the deploy's overrides. */
+    Env namedAsIn(Deploy deploy, Env env) {
+        return state.read(handle -> NameHistory.asOf(handle, env, deploy.row().createdAt()));
+    }
+
+    /** Returns the environment with the name that selected the overrides when the release was last deployed there successfully. */
+    Env namedAsForRelease(String releaseId, Env env) {
+        return state.read(handle -> handle.select("""
+                        SELECT * FROM deploys WHERE env_id = ? AND release_id = ? AND kind = 'deploy' AND status = 'succeeded'
+                        ORDER BY id DESC LIMIT 1""", env.id(), releaseId)
+                        .map((row, context) -> Deploy.of(row))
+                        .findOne())
+                .map(deploy -> namedAsIn(deploy, env))
+                .orElse(env);
+    }
+
+    /** Warns if the manifest has overrides for a former name of the environment, and none for the current one. */
+    List<String> renameWarnings(Env env, Manifest manifest) {
+        List<String> overridden = manifest.environments();
+        if (overridden.isEmpty() || overridden.contains(env.name())) {
+            return List.of();
+        }
+        return state.read(handle -> NameHistory.names(handle, env.id())).stream()
+                .skip(1)
+                .filter(overridden::contains)
+                .limit(1)
+                .map(former ->
+                        "the overrides for this environment's former name no longer apply; to keep them, rename [environments."
+                                + former + "] to [environments." + env.name() + "] in vt.toml")
+                .toList();
     }
 
     /** Finds the latest successful deploy of another release, which is the default target of a rollback. */

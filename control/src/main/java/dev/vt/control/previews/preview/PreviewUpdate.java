@@ -75,7 +75,8 @@ record PreviewUpdate(PreviewServices services, Request request, Manifest branch,
 
     private void create(Draft draft, App app, PreviewPolicy.Settings policy) {
         Owner env = Envs.create(draft, app.owner(), request.name(), false);
-        Preview.Revision revision = revision(draft, LaunchFeature.label(app.name(), request.name(), requireNonNull(env.envId())), env, policy, 0);
+        Preview.Revision revision = revision(
+                draft, LaunchFeature.label(app.name(), request.name(), requireNonNull(env.envId())), env, policy, 0);
         // Counted after the release has chosen its number: a concurrent creation claims the same one, so this attempt
         // is repeated.
         if (services.previews().of(app.id()).size() >= policy.maxPreviews()) {

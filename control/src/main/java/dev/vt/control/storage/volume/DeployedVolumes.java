@@ -113,7 +113,8 @@ final class DeployedVolumes {
 
     /** An app in another project, or one that has since been renamed, may have a volume with the preferred name. */
     private String unusedName(String preferred) {
-        Set<String> taken = new TreeSet<>(volumes.namesStartingWith(Objects.requireNonNull(env.row().orgId()), preferred));
+        Set<String> taken = new TreeSet<>(
+                volumes.namesStartingWith(Objects.requireNonNull(env.row().orgId()), preferred));
         made.values().forEach(volume -> taken.add(volume.name()));
         String name = preferred;
         for (int number = 2; taken.contains(name); number++) {

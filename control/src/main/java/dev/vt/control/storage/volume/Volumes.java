@@ -497,7 +497,12 @@ public final class Volumes {
     }
 
     List<String> namesStartingWith(String orgId, String prefix) {
-        return state.read(handle -> handle.select("SELECT name FROM volumes WHERE org_id = ? AND starts_with(name, ?) AND deleted_at IS NULL", orgId, prefix).mapTo(String.class).list());
+        return state.read(handle -> handle.select(
+                        "SELECT name FROM volumes WHERE org_id = ? AND starts_with(name, ?) AND deleted_at IS NULL",
+                        orgId,
+                        prefix)
+                .mapTo(String.class)
+                .list());
     }
 
     private String appName(Env env) {

@@ -47,20 +47,30 @@ class RenamedOrgTest {
     @Test
     void anOrgKeepsItsRepositoriesAndTheNextOwnerOfItsNameDoesNotGetThem() throws Exception {
         Shop shop = Shop.on(server);
-        assertThat(send("POST", "acme/web/blobs/uploads/?digest=" + DIGEST, LAYER)).isEqualTo(201);
+        assertThat(send("POST", "acme/web/blobs/uploads/?digest=" + DIGEST, LAYER))
+                .isEqualTo(201);
         assertThat(send("PUT", "acme/web/manifests/1", MANIFEST)).isEqualTo(201);
         TenantImages images = tenantImages();
         String digest = server.images().put(IMAGE, MANIFEST);
 
-        assertThat(shop.client().patch(shop.org(), Json.object().put("name", "apex")).status()).isEqualTo(200);
+        assertThat(shop.client()
+                        .patch(shop.org(), Json.object().put("name", "apex"))
+                        .status())
+                .isEqualTo(200);
 
         assertThat(images.resolve(new OrgScope(server.orgId()), IMAGE).digest()).isEqualTo(digest);
         assertThat(send("GET", "acme/web/manifests/1", "")).isEqualTo(200);
         assertThat(send("PUT", "acme/web/manifests/2", MANIFEST)).isEqualTo(201);
-        assertThat(send("POST", "acme/new/blobs/uploads/?digest=" + DIGEST, LAYER)).isEqualTo(403);
-        OrgScope next = new OrgScope(shop.client().post("/v1/orgs", Json.object().put("name", "acme")).id());
-        assertThatThrownBy(() -> images.resolve(next, IMAGE)).hasMessageContaining("in this org's part of the registry");
-        assertThat(send("PUT", "acme/web/manifests/3", MANIFEST)).as("a push to a name of another org of the caller").isEqualTo(403);
+        assertThat(send("POST", "acme/new/blobs/uploads/?digest=" + DIGEST, LAYER))
+                .isEqualTo(403);
+        OrgScope next = new OrgScope(shop.client()
+                .post("/v1/orgs", Json.object().put("name", "acme"))
+                .id());
+        assertThatThrownBy(() -> images.resolve(next, IMAGE))
+                .hasMessageContaining("in this org's part of the registry");
+        assertThat(send("PUT", "acme/web/manifests/3", MANIFEST))
+                .as("a push to a name of another org of the caller")
+                .isEqualTo(403);
         assertThat(send("GET", "acme/web/manifests/1", "")).isEqualTo(200);
     }
 
@@ -68,9 +78,25 @@ class RenamedOrgTest {
     private TenantImages tenantImages() {
         StateReader state = server.control().store();
         SecureRandom random = new SecureRandom();
-        MasterKeyFile keys = MasterKeyFile.createIfAbsent(server.dataDir().resolve("master.key"), prefix -> prefix, random);
-        Registries registries = new Registries(new Registries.Wiring(state, new Servers(state), "", new InetSocketAddress("127.0.0.1", 8440), true, RegistrySettings.NONE, new PullTokens(keys, Clock.systemUTC()), new LoginVault(state, keys, random), () -> "", List::of));
-        return new TenantImages(state, server.images(), registries, id -> Optional.ofNullable(state.read(handle -> Orgs.namesById(handle, List.of(id))).get(id)));
+        MasterKeyFile keys =
+                MasterKeyFile.createIfAbsent(server.dataDir().resolve("master.key"), prefix -> prefix, random);
+        Registries registries = new Registries(new Registries.Wiring(
+                state,
+                new Servers(state),
+                "",
+                new InetSocketAddress("127.0.0.1", 8440),
+                true,
+                RegistrySettings.NONE,
+                new PullTokens(keys, Clock.systemUTC()),
+                new LoginVault(state, keys, random),
+                () -> "",
+                List::of));
+        return new TenantImages(
+                state,
+                server.images(),
+                registries,
+                id -> Optional.ofNullable(state.read(handle -> Orgs.namesById(handle, List.of(id)))
+                        .get(id)));
     }
 
     private int send(String method, String path, String body) throws Exception {
