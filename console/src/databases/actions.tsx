@@ -263,7 +263,7 @@ export function Attach({ database, environments }: DatabaseProps & { environment
       label="Attach"
       needs="developer"
       disabled={others.length === 0 && 'Create an app first'}
-      description="The environment gets its own role, network access and a secret with the URL. Its instances restart."
+      description="The environment gets its own role, network access and a secret with the URL. Processes that receive the secret restart."
       fields={{
         env_id: {
           label: 'Environment',
@@ -292,7 +292,7 @@ export function Detach({ database, context }: DatabaseProps & { context: EnvCont
       small
       needs="developer"
       confirm={database.name}
-      description={`${context.app.name} / ${context.env.name} loses its connections and its secret, and restarts.`}
+      description={`${context.app.name} / ${context.env.name} loses its connections and its secret. Processes that received the secret restart.`}
       command={() => ['vt', 'postgres', 'detach', database.name, envFlags(context)]}
       run={(_, key) => send('delete', `${DATABASE}/attachments/{env_id}`, { ...path, env_id: context.env.id }, { key })}
     />

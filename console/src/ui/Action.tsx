@@ -83,14 +83,14 @@ export function ActionDialog<const F extends Fields, R>(props: DialogProps<F, R>
   );
 }
 
-const MAX_RECEIPT_LINES = 4;
+const MAX_RECEIPT_LINES = 8;
 
 /** Summarizes the receipt of a response, if it has one. */
 export function Receipt({ title, response }: { title: string; response: unknown }) {
   const receipt = isRecord(response) && isRecord(response.receipt) ? response.receipt : {};
   const changes = Array.isArray(receipt.changes) ? receipt.changes.filter(isRecord) : [];
   const lines = changes.flatMap(({ op, kind, name, summary }) =>
-    op !== 'same' && typeof kind === 'string' && typeof name === 'string' && typeof summary === 'string'
+    (op !== 'same' || summary) && typeof kind === 'string' && typeof name === 'string' && typeof summary === 'string'
       ? [`${humanize(kind)} ${name}${summary && `: ${summary}`}`]
       : [],
   );
@@ -100,6 +100,7 @@ export function Receipt({ title, response }: { title: string; response: unknown 
       {lines.slice(0, MAX_RECEIPT_LINES).map((line, index) => (
         <p key={index}>{line}</p>
       ))}
+      {lines.length > MAX_RECEIPT_LINES && <p>{`and ${lines.length - MAX_RECEIPT_LINES} more`}</p>}
       {typeof receipt.request_id === 'string' && <p class="muted mono">{receipt.request_id}</p>}
     </>
   );

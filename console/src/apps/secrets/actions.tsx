@@ -9,7 +9,7 @@ interface Props extends EnvProps {
 }
 
 const SECRETS = '/v1/orgs/{org_id}/envs/{env_id}/secrets';
-export const RESTART_NOTE = 'Running instances are replaced so that they receive the change.';
+export const RESTART_NOTE = 'Processes that use a changed secret restart. The others keep running.';
 
 function encode(text: string): Schema<'SecretValue'> {
   return { base64: btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join('')) };

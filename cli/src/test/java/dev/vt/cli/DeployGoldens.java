@@ -170,7 +170,9 @@ final class DeployGoldens extends GoldenCases {
                         .then(
                                 "POST " + E + "/plan",
                                 200,
-                                Fixtures.plan(change("update", "process", "web", "release only; replaces 2", false)))
+                                Fixtures.plan(
+                                        change("same", "process", "db", "keeps running", false),
+                                        change("update", "process", "web", "release only; replaces 2", false)))
                         .on(
                                 "POST " + E + "/deploys",
                                 409,

@@ -88,10 +88,12 @@ public record ProcessSpec(
         files = List.copyOf(files);
     }
 
-    /**
-     * Whether its instances keep running through a deploy that changes neither their image nor their settings. A
-     * dependent process does not: it may have resolved the addresses of instances that the deploy replaces.
-     */
+    /** Whether a change of this secret of the environment changes what the process runs with. It can refer only to secrets that it receives. */
+    public boolean usesSecret(String key) {
+        return secretsOnly == null || secretsOnly.containsValue(key);
+    }
+
+    /** Whether the process is independent of the app's releases: it has its own image and no dependency. */
     public boolean outlivesRelease() {
         return image != null && dependsOn.isEmpty();
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the {@code group_spec_hash}, which identifies everything that defines an instance. Routes and the placement,
- * scaling and deploy settings are not included, so changing them restarts nothing.
+ * Computes the {@code group_spec_hash}, which identifies everything that defines an instance. Instances with
+ * another hash than their group are replaced.
  */
 public final class GroupSpecHash {
     private GroupSpecHash() {}
@@ -20,9 +20,10 @@ public final class GroupSpecHash {
     public record Attachment(String volumeId, String path, boolean readOnly) {}
 
     /**
-     * @param version the id of the release, or the digest of the process's own image
+     * @param version the id of the release, or the digest of the process's image
      * @param process the settings of the process that define its instances, as the manifest's schema selects them
      * @param attachments in any order
+     * @param secretsVersionId identifies the state of the secrets that the process uses
      * @param restartId of the newest {@code env.restart_requested} for the process
      * @param driver null: left to the node
      * @return {@code sha256:} and 64 hexadecimal digits

@@ -22,7 +22,8 @@ final class Plans {
         int count = 0;
         for (Doc change : plan.list("changes")) {
             boolean same = Receipt.sign(change).equals("=");
-            if (!same || session.globals().verbose) {
+            boolean explained = !change.str("summary").isEmpty() && !isEmpty(plan);
+            if (!same || explained || session.globals().verbose) {
                 out.println("  " + line(change));
             }
             if (change.str("kind").equals("process")) {

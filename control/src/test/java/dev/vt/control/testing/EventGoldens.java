@@ -52,6 +52,7 @@ public final class EventGoldens {
                 .upcast("route.created", 3, old -> old)
                 .upcast("route.updated", 1, old -> old)
                 .upcast("route.updated", 2, old -> old)
+                .upcast("secret_bundle.version_set", 1, old -> old)
                 .upcast("network.created", 1, old -> old)
                 .upcast("network.updated", 1, old -> old);
         String aggregate = type.substring(0, type.indexOf('.'));

@@ -447,7 +447,7 @@ public final class ManifestSchema {
                                     key(
                                             "image",
                                             IMAGE_REFERENCE,
-                                            "Image of this process. Defaults to that of the app. Without depends_on, a deploy restarts the process only if this image or its settings have changed."),
+                                            "Image of this process. Defaults to that of the app."),
                                     key(
                                                     "depends_on",
                                                     new ListShape(PROCESS_NAME, 0, 16),

@@ -14,7 +14,8 @@ public final class DesiredFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(DesiredFeature.class, "desired.events.json");
+        schemas.resource(DesiredFeature.class, "desired.events.json")
+                .upcast(DesiredRelease.EVENT, 1, payload -> payload);
     }
 
     @Override

@@ -20,14 +20,21 @@ import org.jspecify.annotations.Nullable;
 public record DesiredRelease(String processType, @Nullable String releaseId, String deployId, String effectiveHash) {
     public static final String EVENT = "env.desired_release_set";
 
-    /** Returns the event that records this desired release. */
-    public NewEvent event(AggregateKey env, Owner owner) {
+    /**
+     * Returns the event that records this desired release.
+     *
+     * @param selective whether instances are replaced only if what they run with changes, instead of by each new release
+     */
+    public NewEvent event(AggregateKey env, Owner owner, boolean selective) {
         ObjectNode payload = Json.object()
                 .put("process_type", processType)
                 .put("release_id", releaseId)
                 .put("deploy_id", deployId)
                 .put("effective_hash", effectiveHash);
-        return new NewEvent(env, EVENT, owner, payload).correlatedWith(deployId);
+        if (selective) {
+            payload.put("selective", true);
+        }
+        return new NewEvent(env, EVENT, selective ? 2 : 1, owner, payload, null, null).correlatedWith(deployId);
     }
 
     static DesiredRelease parse(JsonNode payload) {

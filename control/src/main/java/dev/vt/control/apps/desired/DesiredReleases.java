@@ -5,6 +5,7 @@ import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.NameHistory;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.Releases;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
@@ -24,12 +25,22 @@ import org.jdbi.v3.core.Handle;
 
 /** The facade for the desired releases of environments. Thread-safe. */
 public final class DesiredReleases {
+    private static final int SELECTIVE_LEVEL = 6;
+
     private final StateReader state;
     private final Releases releases;
 
     public DesiredReleases(StateReader state, Releases releases) {
         this.state = state;
         this.releases = releases;
+    }
+
+    /** Whether all servers know the events with which deploys and secrets restart only the processes that they affect. */
+    public boolean restartsSelectively() {
+        return new Clusters(state)
+                .current()
+                .filter(cluster -> cluster.featureLevel() >= SELECTIVE_LEVEL)
+                .isPresent();
     }
 
     /** Returns the desired releases ordered by process type, including those of removed process types. */

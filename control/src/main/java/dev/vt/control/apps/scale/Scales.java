@@ -43,6 +43,12 @@ public final class Scales {
                 .list());
     }
 
+    /** Returns the event that replaces the instances of these process types. */
+    public NewEvent restarted(Env env, List<String> processTypes, String restartId) {
+        return ScaleEvent.CODEC.encode(
+                env.key(), env.owner(), new ScaleEvent.RestartRequested(processTypes, restartId));
+    }
+
     /** Returns the event that a deploy appends when its manifest no longer allows some stored scales. */
     public NewEvent clamped(Env env, SortedMap<String, Integer> allowed) {
         ScaleEvent event = ScaleEvent.ScaleSet.of(allowed, "manifest");

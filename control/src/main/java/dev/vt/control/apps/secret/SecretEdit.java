@@ -13,12 +13,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the new content of a secret bundle, and compares contents. Pure, except that it wipes temporary values. */
 final class SecretEdit {
     /** @param same names whose values are equal in both */
-    record Comparison(List<String> added, List<String> removed, List<String> changed, List<String> same) {}
+    record Comparison(List<String> added, List<String> removed, List<String> changed, List<String> same) {
+        /** Returns the added, removed and changed names, sorted. */
+        List<String> different() {
+            return Stream.of(added, removed, changed)
+                    .flatMap(List::stream)
+                    .sorted()
+                    .toList();
+        }
+    }
 
     private SecretEdit() {}
 

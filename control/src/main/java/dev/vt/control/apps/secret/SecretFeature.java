@@ -71,6 +71,7 @@ public final class SecretFeature implements Feature {
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
         SecretEvent.CODEC.register(schemas);
+        schemas.upcast(SecretEvent.VERSION_SET, 1, payload -> payload);
     }
 
     @Override

@@ -366,10 +366,10 @@ final class SecretHandlers {
                 SecretBundle before = content(env);
                 SecretBundle after = SecretEdit.replaced(body.values())) {
             SecretEdit.Comparison difference = SecretEdit.compare(before, after);
-            boolean nothing = difference.added().isEmpty()
-                    && difference.removed().isEmpty()
-                    && difference.changed().isEmpty();
-            return Reply.ok(json(difference, nothing ? List.of() : desired.processTypes(env.id())));
+            boolean nothing = difference.different().isEmpty();
+            return Reply.ok(json(
+                    difference,
+                    nothing ? List.of() : writer.restarts(env, after).processTypes()));
         }
     }
 

@@ -2,34 +2,50 @@ package dev.vt.control.apps.secret;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.vt.control.apps.desired.DesiredProcess;
+import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.release.Releases;
+import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.SealBrokenException;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.manifest.ProcessSpec;
 import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBytes;
 import java.security.SecureRandom;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Adds new versions of an environment's secrets to drafts. The caller authorizes and audits the change. Thread-safe. */
 public final class SecretWriter {
+    private static final Logger log = LoggerFactory.getLogger(SecretWriter.class);
+
     private final Secrets secrets;
+    private final DesiredReleases desired;
+    private final Scales scales;
     private final SecretVault vault;
     private final OrgFingerprints fingerprints;
     private final SecureRandom random;
 
     public SecretWriter(StateReader state, KeyWrapper keys, SecureRandom random) {
         this.secrets = new Secrets(state);
+        this.desired = new DesiredReleases(state, new Releases(state));
+        this.scales = new Scales(state);
         this.vault = new SecretVault(state, keys);
         this.fingerprints = new OrgFingerprints(state, keys, random);
         this.random = random;
@@ -69,6 +85,32 @@ public final class SecretWriter {
         }
     }
 
+    /** Returns the effect of replacing the environment's secrets with this content. */
+    SecretRestarts restarts(Env env, SecretBundle content) {
+        List<ProcessSpec> processes = desired.processes(env).values().stream()
+                .map(DesiredProcess::spec)
+                .toList();
+        Map<String, Integer> replicas = scales.of(env.id());
+        Set<String> stopped = processes.stream()
+                .filter(process -> process.schedule() != null
+                        || replicas.getOrDefault(
+                                        process.name(), process.scaling().min())
+                                == 0)
+                .map(ProcessSpec::name)
+                .collect(Collectors.toSet());
+        return new SecretRestarts(processes, stopped, desired.restartsSelectively() ? changedKeys(env, content) : null);
+    }
+
+    private @Nullable List<String> changedKeys(Env env, SecretBundle content) {
+        try (SecretBundle before = current(env.id())) {
+            return SecretEdit.compare(before, content).different();
+        } catch (SealBrokenException | SecretVault.NoMaterialException e) {
+            // A rollback must still be able to replace a damaged version.
+            log.warn("every process restarts because the current secrets are unreadable env={}", env.id(), e);
+            return null;
+        }
+    }
+
     /** Returns the id of the bundle if the draft adds a version. */
     Optional<String> write(Draft draft, Env env, SecretBundle content, Function<String, SecretCommand> command) {
         String orgId = requireNonNull(env.row().orgId());
@@ -85,9 +127,10 @@ public final class SecretWriter {
                 SecretBytes canonical = content.canonical()) {
             String fingerprint = orgKey.fingerprint(canonical);
             String versionId = draft.newId("sv");
+            SecretRestarts restarts = restarts(env, content);
             boolean changed = draft.decided(
-                    SecretDecider.decide(before, command.apply(fingerprint), versionId),
-                    event -> SecretEvent.CODEC.encode(key, env.owner(), event));
+                    SecretDecider.decide(before, command.apply(fingerprint), versionId, restarts.changedKeys()),
+                    event -> event.encode(key, env.owner()));
             if (changed) {
                 vault.put(
                         draft,
@@ -102,6 +145,7 @@ public final class SecretWriter {
                                 bundleId,
                                 env.name(),
                                 content.keys().size() + " variables"));
+                restarts.changes(content.keys()).forEach(draft::change);
             }
             return changed ? Optional.of(bundleId) : Optional.empty();
         }

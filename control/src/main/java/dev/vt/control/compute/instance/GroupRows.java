@@ -1,11 +1,13 @@
 package dev.vt.control.compute.instance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.desired.DesiredReleases;
-import dev.vt.control.compute.workload.EffectiveProcess;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewWrites;
+import dev.vt.kernel.CanonicalJson;
+import dev.vt.kernel.Json;
 import dev.vt.scheduler.GroupSpecHash;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -43,7 +45,9 @@ final class GroupRows {
               name text COLLATE "C" NOT NULL,
               priority integer NOT NULL,
               secrets_version_id text COLLATE "C",
-              deleted boolean NOT NULL,
+              base_secrets_version_id text COLLATE "C",
+                secret_changes text COLLATE "C" NOT NULL DEFAULT '{}',
+                deleted boolean NOT NULL,
               last_event_id bigint NOT NULL
             )""";
 
@@ -55,7 +59,9 @@ final class GroupRows {
               deploy_id text COLLATE "C",
               deploy_event_id bigint,
               env_name text COLLATE "C" NOT NULL,
-              effective_hash text COLLATE "C",
+              base_release_id text COLLATE "C",
+                base_env_name text COLLATE "C",
+                effective_hash text COLLATE "C",
               scale integer,
               restart_id text COLLATE "C",
               secrets_version_id text COLLATE "C",
@@ -231,6 +237,10 @@ final class GroupRows {
                 .bind("deploy", text(payload, "deploy_id"))
                 .bind("hash", text(payload, "effective_hash"))
                 .add();
+        if (!payload.path("selective").asBoolean()) {
+            group(event, tx, processType, "base_release_id = release_id, base_env_name = env_name")
+                    .add();
+        }
         rehash(event, tx, processType);
     }
 
@@ -269,9 +279,24 @@ final class GroupRows {
     }
 
     private void setSecrets(StoredEvent event, Handle tx) {
-        env(event, tx, "secrets_version_id = :version")
-                .bind("version", event.payload().path("version_id").asText())
-                .add();
+        String version = event.payload().path("version_id").asText();
+        if (event.payload().has("changed_keys")) {
+            ObjectNode changes = tx.createQuery("SELECT secret_changes FROM env_placement WHERE env_id = :env")
+                    .bind("env", envId(event))
+                    .mapTo(String.class)
+                    .findOne()
+                    .map(text -> (ObjectNode) Json.parse(text))
+                    .orElseGet(Json::object);
+            event.payload().path("changed_keys").forEach(key -> changes.put(key.asText(), version));
+            env(event, tx, "secrets_version_id = :version, secret_changes = :changes")
+                    .bind("version", version)
+                    .bind("changes", CanonicalJson.text(changes))
+                    .add();
+        } else {
+            env(event, tx, "secrets_version_id = :version, base_secrets_version_id = :version, secret_changes = '{}'")
+                    .bind("version", version)
+                    .add();
+        }
         List<String> processTypes = tx.createQuery(
                         "SELECT process_type FROM groups WHERE env_id = :env ORDER BY process_type")
                 .bind("env", envId(event))
@@ -280,38 +305,13 @@ final class GroupRows {
         processTypes.forEach(processType -> rehash(event, tx, processType));
     }
 
-    private record Inputs(
-            @Nullable String releaseId,
-            @Nullable String restartId,
-            @Nullable String secretsVersionId,
-            String envName) {}
-
     /** Recomputes the group's spec hash. Instances with a different hash are replaced. */
     private void rehash(StoredEvent event, Handle tx, String processType) {
-        Optional<Inputs> inputs = tx.createQuery("""
-                        SELECT g.release_id, g.restart_id, e.secrets_version_id, g.env_name
-                        FROM groups g JOIN env_placement e ON e.env_id = g.env_id
-                        WHERE g.env_id = :env AND g.process_type = :process""")
-                .bind("env", envId(event))
-                .bind("process", processType)
-                .map((row, context) ->
-                        new Inputs(row.getString(1), row.getString(2), row.getString(3), row.getString(4)))
-                .findOne();
+        Optional<GroupInputs> inputs = GroupInputs.read(tx, String.valueOf(envId(event)), processType);
         if (inputs.isEmpty()) {
             return;
         }
-        String releaseId = inputs.get().releaseId();
-        String hash = releaseId == null
-                ? null
-                : EffectiveProcess.read(tx, releaseId, inputs.get().envName(), processType)
-                        .map(found -> GroupSpecHash.compute(
-                                found.version(releaseId),
-                                found.process().settings().groupDocument(),
-                                attachments(event, tx, processType),
-                                inputs.get().secretsVersionId(),
-                                inputs.get().restartId(),
-                                null))
-                        .orElse(null);
+        String hash = inputs.get().hash(tx, attachments(event, tx, processType)).orElse(null);
         group(event, tx, processType, """
                         secrets_version_id = :secrets, spec_hash = :hash,
                         settled_at = CASE WHEN spec_hash IS DISTINCT FROM :hash THEN :at ELSE settled_at END""")

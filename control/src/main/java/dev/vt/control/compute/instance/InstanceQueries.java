@@ -1,5 +1,6 @@
 package dev.vt.control.compute.instance;
 
+import dev.vt.control.compute.workload.RunSettings;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.scheduler.view.GroupView;
 import dev.vt.scheduler.view.Resources;
@@ -103,6 +104,11 @@ public final class InstanceQueries {
                 .bindArray("ids", String.class, instanceIds)
                 .mapTo(String.class)
                 .set();
+    }
+
+    /** Returns what the process is set to run with; empty if it is not deployed. */
+    public static Optional<RunSettings> runSettings(Handle handle, String envId, String processType) {
+        return GroupInputs.read(handle, envId, processType).flatMap(inputs -> inputs.settings(handle));
     }
 
     /** Returns the environment's name at the time when the process was deployed, which selected the manifest's overrides. */

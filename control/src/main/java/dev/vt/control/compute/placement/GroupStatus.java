@@ -6,6 +6,7 @@ import dev.vt.kernel.Json;
 import dev.vt.scheduler.Gap;
 import dev.vt.scheduler.deploy.StartFailure;
 import dev.vt.scheduler.view.GroupKey;
+import dev.vt.scheduler.view.Reasons;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,12 @@ public record GroupStatus(
 
     public boolean converged() {
         return ready + completed == wanted && old == 0 && gap.isEmpty();
+    }
+
+    /** Whether its instances do not start, or have exited with an error. */
+    public boolean failing() {
+        return failure.isPresent()
+                || gap.map(Gap::reason).filter(Reasons.ROLLOUT_STALLED::equals).isPresent();
     }
 
     Optional<String> reasonCode() {

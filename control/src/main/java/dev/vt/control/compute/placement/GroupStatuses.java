@@ -2,8 +2,10 @@ package dev.vt.control.compute.placement;
 
 import dev.vt.control.compute.instance.EnvSelection;
 import dev.vt.control.compute.instance.GroupFacts;
+import dev.vt.control.compute.instance.InstanceQueries;
 import dev.vt.control.compute.instance.StartChecks;
 import dev.vt.control.compute.policy.SchedulerSettings;
+import dev.vt.control.compute.workload.RunSettings;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.IdSource;
@@ -55,6 +57,11 @@ public final class GroupStatuses {
     /** Returns the statuses sorted by process type. Omits groups that have neither a spec nor instances. */
     public List<GroupStatus> ofEnv(String envId) {
         return state.read(handle -> of(handle, snapshots.env(handle, envId)));
+    }
+
+    /** Returns what the process is set to run with; empty if it is not deployed. */
+    public Optional<RunSettings> runSettings(GroupKey key) {
+        return state.read(handle -> InstanceQueries.runSettings(handle, key.envId(), key.processType()));
     }
 
     /** Like {@link #ofEnv}, by environment id. The nodes are read once for all of them. */

@@ -55,11 +55,6 @@ public final class EffectiveProcess {
             this(process, imageRef, imageDigest, platforms, manifestHash, ProcessPorts.NONE);
         }
 
-        /** Returns what identifies the code of the process. */
-        public String version(String releaseId) {
-            return process.outlivesRelease() ? imageDigest : releaseId;
-        }
-
         Optional<PlatformDigest> platform(String arch) {
             return platforms.stream()
                     .filter(platform ->

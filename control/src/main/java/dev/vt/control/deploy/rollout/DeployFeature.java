@@ -61,7 +61,18 @@ public final class DeployFeature implements Feature {
         this.telemetry = telemetry;
         this.policy = policy;
         this.writer = new DeployWriter(
-                deploys, desired, scales, routes, secrets, volumes, feasibility, regions, tasks, registry, policy);
+                deploys,
+                desired,
+                scales,
+                routes,
+                secrets,
+                volumes,
+                feasibility,
+                regions,
+                processes,
+                tasks,
+                registry,
+                policy);
         this.reviewed = new ReviewedDeploys(writer, policy, releases);
         Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
@@ -79,7 +90,7 @@ public final class DeployFeature implements Feature {
         return reviewed;
     }
 
-    /** Adds a deploy of one process on the server's own behalf. The others stay as they are. */
+    /** Adds a deploy of one process on the server's own behalf. A new release always restarts it; the others stay as they are. */
     public void startProcess(Draft draft, Env env, Release release, String process) {
         writer.start(
                 draft,

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param sets the process types that get the release; sorted
  * @param removes the process types that are removed; sorted
  * @param clamps the new values of the scales that the manifest no longer allows
+ * @param selective whether it replaces only the instances that it affects, instead of those of an older release
+ * @param retries the failing process types that it restarts although their settings stay the same
  * @param routes the changes to the manifest's routes
  * @param volumes the changes to the manifest's volumes and attachments
  * @param strategy {@code rolling}, {@code replace} or {@code mixed}
@@ -33,6 +35,8 @@ record DeployPlan(
         List<String> sets,
         List<String> removes,
         SortedMap<String, Integer> clamps,
+        boolean selective,
+        List<String> retries,
         List<RouteAction> routes,
         List<VolumeAction> volumes,
         String strategy,
@@ -46,6 +50,7 @@ record DeployPlan(
         sets = List.copyOf(sets);
         removes = List.copyOf(removes);
         clamps = new TreeMap<>(clamps);
+        retries = List.copyOf(retries);
         routes = List.copyOf(routes);
         volumes = List.copyOf(volumes);
         previous = new TreeMap<>(previous);
@@ -62,6 +67,8 @@ record DeployPlan(
                 sets,
                 removes,
                 clamps,
+                selective,
+                retries,
                 routes,
                 volumes,
                 strategy,

@@ -6,6 +6,7 @@ import dev.vt.control.apps.desired.DesiredProcess;
 import dev.vt.control.apps.desired.DesiredRelease;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.ReleaseImages;
+import dev.vt.control.compute.workload.RunSettings;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.network.route.Route;
 import dev.vt.control.network.route.RouteAction;
@@ -18,8 +19,10 @@ import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.EffectiveManifest.RouteSpec;
+import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -43,8 +46,14 @@ final class DeployPlanner {
      *
      * @param releaseId null if the content is not a release yet
      * @param label {@code v12}, or {@code new}
+     * @param source the manifest without the overrides of the environment
      */
-    record Target(@Nullable String releaseId, String label, ReleaseImages images, EffectiveManifest manifest) {
+    record Target(
+            @Nullable String releaseId,
+            String label,
+            ReleaseImages images,
+            Manifest source,
+            EffectiveManifest manifest) {
         String imageDigest() {
             return images.app().imageDigest();
         }
@@ -57,6 +66,8 @@ final class DeployPlanner {
      * @param processes the desired processes, by process type
      * @param managedRoutes the undeleted routes that deploys created
      * @param volumes the volumes and attachments
+     * @param settings what each desired process runs with. After a rename, these still have the overrides of the old name.
+     * @param failing the process types whose instances do not start
      */
     record Present(
             String envId,
@@ -64,7 +75,9 @@ final class DeployPlanner {
             SortedMap<String, DesiredProcess> processes,
             SortedMap<String, Integer> scales,
             List<Route> managedRoutes,
-            VolumePlanner.Present volumes) {
+            VolumePlanner.Present volumes,
+            Map<String, RunSettings> settings,
+            Set<String> failing) {
         /** Omits what changes without a user's action. */
         Present steady() {
             SortedMap<String, Integer> fixed = new TreeMap<>(scales);
@@ -72,7 +85,7 @@ final class DeployPlanner {
                     .removeIf(scale -> scale.getValue() > 0
                             && processes.get(scale.getKey()) instanceof DesiredProcess running
                             && running.spec().scaling().autoscales());
-            return new Present(envId, desired, processes, fixed, managedRoutes, volumes);
+            return new Present(envId, desired, processes, fixed, managedRoutes, volumes, settings, failing);
         }
     }
 
@@ -80,23 +93,30 @@ final class DeployPlanner {
     private final Present present;
     private final Set<String> only;
     private final boolean rollback;
+    private final boolean selective;
     private final List<Change> changes = new ArrayList<>();
+    private final List<String> retries = new ArrayList<>();
 
-    private DeployPlanner(Target target, Present present, Set<String> only, boolean rollback) {
+    /** The lines that users see instead of the hashed ones. They may depend on the server's version and on the state of instances. */
+    private final Map<Change, Change> shownInstead = new HashMap<>();
+
+    private DeployPlanner(Target target, Present present, Set<String> only, boolean rollback, boolean selective) {
         this.target = target;
         this.present = present;
         this.only = only;
         this.rollback = rollback;
+        this.selective = selective;
     }
 
     /**
      * @param only the process types to deploy, which must be in the manifest; if empty, all of them, plus routes and
      *     removals
      * @param rollback whether this is a rollback, which leaves volume sizes unchanged
+     * @param selective see {@link DeployPlan#selective}
      * @throws dev.vt.kernel.ProblemException {@code invalid_argument} if a volume would shrink
      */
-    static DeployPlan plan(Target target, Present present, Set<String> only, boolean rollback) {
-        return new DeployPlanner(target, present, only, rollback).plan();
+    static DeployPlan plan(Target target, Present present, Set<String> only, boolean rollback, boolean selective) {
+        return new DeployPlanner(target, present, only, rollback, selective).plan();
     }
 
     private DeployPlan plan() {
@@ -113,11 +133,11 @@ final class DeployPlanner {
         }
         release(sets);
         ReleaseCommands.change(target, present, rollback).ifPresent(changes::add);
-        sets.forEach(this::process);
-        removes.forEach(this::removal);
-        SortedMap<String, Integer> clamps = scales(sets);
         VolumePlanner.Result volumes = VolumePlanner.plan(
                 target.manifest(), present.volumes(), new VolumePlanner.Scope(sets, only.isEmpty(), rollback));
+        sets.forEach(name -> process(name, volumes.actions()));
+        removes.forEach(this::removal);
+        SortedMap<String, Integer> clamps = scales(sets);
         changes.addAll(volumes.changes());
         List<RouteAction> routes = routes();
         // The autoscaler must not invalidate a plan that awaits a confirmation or an approval.
@@ -125,12 +145,16 @@ final class DeployPlanner {
         return new DeployPlan(
                 steady.equals(present)
                         ? hash(sets)
-                        : plan(target, steady, only, rollback).hash(),
+                        : plan(target, steady, only, rollback, selective).hash(),
                 target.manifest().hash(),
-                changes,
+                changes.stream()
+                        .map(change -> shownInstead.getOrDefault(change, change))
+                        .toList(),
                 List.copyOf(sets),
                 List.copyOf(removes),
                 clamps,
+                selective,
+                retries,
                 routes,
                 volumes.actions(),
                 strategy(sets),
@@ -228,81 +252,41 @@ final class DeployPlanner {
         return hex.substring(0, Math.min(8, hex.length()));
     }
 
-    private void process(String name) {
-        ProcessSpec spec = spec(name);
+    private void process(String name, List<VolumeAction> volumes) {
+        RunSettings wanted = RunSettings.of(
+                target.releaseId(),
+                target.images().of(name).imageDigest(),
+                target.source(),
+                target.manifest(),
+                spec(name));
+        ProcessChange change = new ProcessChange(wanted, replicas(name, wanted.process()));
         DesiredProcess running = present.processes().get(name);
-        int wanted = replicas(name, spec);
-        String scheduled = spec.schedule() == null
-                ? null
-                : "runs at \"" + spec.schedule().expression() + "\" "
-                        + spec.schedule().zone();
-        if (running == null) {
-            add(
-                    "create",
-                    "process",
-                    null,
-                    name,
-                    Objects.requireNonNullElse(scheduled, "starts " + wanted) + " ("
-                            + ProcessDiff.size(spec.resources()) + ")" + where(spec, wanted));
+        Change hashed = running == null
+                ? change.created()
+                : change.byRelease(running, target.manifest().hash());
+        changes.add(hashed);
+        RunSettings current = present.settings().get(name);
+        if (!selective || current == null) {
             return;
         }
-        boolean same = running.release().id().equals(target.releaseId())
-                && running.desired().effectiveHash().equals(target.manifest().hash());
-        if (same) {
-            add("same", "process", null, name, "");
-            return;
+        List<String> otherReasons = new ArrayList<>();
+        if (volumes.stream().anyMatch(action -> changesMounts(action, name))) {
+            otherReasons.add("mounts");
+        } else if (present.failing().contains(name)
+                && current.runsLike(wanted)
+                && !Objects.equals(current.releaseId(), wanted.releaseId())) {
+            // The release may fix the cause in another process, and the old failures would fail the deploy.
+            otherReasons.add("is failing");
+            retries.add(name);
         }
-        List<String> differences = new ArrayList<>();
-        boolean sameImage = running.release()
-                .images()
-                .of(name)
-                .imageDigest()
-                .equals(target.images().of(name).imageDigest());
-        if (!sameImage) {
-            differences.add("image");
-        }
-        String spelled = ProcessDiff.of(running.spec(), spec);
-        if (!spelled.isEmpty()) {
-            differences.add(spelled);
-        }
-        if (sameImage && keepsRunning(running.spec(), spec)) {
-            add(
-                    spelled.isEmpty() ? "same" : "update",
-                    "process",
-                    null,
-                    name,
-                    spelled.isEmpty() ? "" : spelled + where(spec, wanted));
-            return;
-        }
-        String what = differences.isEmpty() ? "release only" : String.join(", ", differences);
-        add(
-                "update",
-                "process",
-                null,
-                name,
-                what + "; " + Objects.requireNonNullElse(scheduled, "replaces " + wanted + " (" + how(spec) + ")")
-                        + where(spec, wanted));
+        shownInstead.put(hashed, change.selective(current, otherReasons));
     }
 
-    /** Whether the instances of a process outlive the release, given that the digest of their image stays the same. */
-    private static boolean keepsRunning(ProcessSpec from, ProcessSpec to) {
-        return from.outlivesRelease()
-                && to.outlivesRelease()
-                && from.mounts().equals(to.mounts())
-                && Digests.ofJson(from.settings().groupDocument())
-                        .equals(Digests.ofJson(to.settings().groupDocument()));
-    }
-
-    private static String where(ProcessSpec spec, int replicas) {
-        return spec.regions().namesRegions() && spec.schedule() == null
-                ? "; " + spec.regions().describe(replicas)
-                : "";
-    }
-
-    private static String how(ProcessSpec spec) {
-        return spec.strategy().equals("rolling")
-                ? "rolling, surge " + spec.deploy().maxSurge()
-                : "in place";
+    private static boolean changesMounts(VolumeAction action, String process) {
+        return (action instanceof VolumeAction.Attach attach
+                        && attach.processType().equals(process))
+                || (action instanceof VolumeAction.Detach detach
+                        && detach.attachment().definition().processType().equals(process));
     }
 
     private void removal(String name) {

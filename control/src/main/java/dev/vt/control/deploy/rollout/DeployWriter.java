@@ -10,7 +10,10 @@ import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.apps.secret.ReferencedSecrets;
 import dev.vt.control.apps.secret.SecretVersion;
 import dev.vt.control.apps.secret.Secrets;
+import dev.vt.control.compute.placement.GroupStatus;
+import dev.vt.control.compute.placement.GroupStatuses;
 import dev.vt.control.compute.task.Tasks;
+import dev.vt.control.compute.workload.RunSettings;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.network.route.Routes;
@@ -57,6 +60,17 @@ final class DeployWriter {
         static Request automaticRollback(Set<String> only) {
             return new Request("rollback", only, null, true, true, true, Origin.SERVER);
         }
+
+        private Mode mode() {
+            return kind.equals("rollback") ? Mode.ROLLBACK : origin == Origin.SERVER ? Mode.REPLACE : Mode.DEPLOY;
+        }
+    }
+
+    private enum Mode {
+        DEPLOY,
+        ROLLBACK,
+        /** A new release replaces the instances whatever it changes. A managed database restarts its members this way. */
+        REPLACE
     }
 
     /** Decides which rules of the org's policy apply: all, all but the approval, or none. */
@@ -74,6 +88,7 @@ final class DeployWriter {
     private final Volumes volumes;
     private final DeployFeasibility feasibility;
     private final DeployRegions regions;
+    private final GroupStatuses groups;
     private final Tasks tasks;
     private final RegistryContent registry;
     private final DeployPolicy policy;
@@ -87,6 +102,7 @@ final class DeployWriter {
             Volumes volumes,
             DeployFeasibility feasibility,
             DeployRegions regions,
+            GroupStatuses groups,
             Tasks tasks,
             RegistryContent registry,
             DeployPolicy policy) {
@@ -100,14 +116,19 @@ final class DeployWriter {
         this.volumes = volumes;
         this.feasibility = feasibility;
         this.regions = regions;
+        this.groups = groups;
         this.tasks = tasks;
     }
 
     DeployPlan plan(Env env, Release release, Set<String> only) {
-        return plan(env, release, only, false);
+        return plan(env, release, only, Mode.DEPLOY);
     }
 
     DeployPlan plan(Env env, Release release, Set<String> only, boolean rollback) {
+        return plan(env, release, only, rollback ? Mode.ROLLBACK : Mode.DEPLOY);
+    }
+
+    private DeployPlan plan(Env env, Release release, Set<String> only, Mode mode) {
         if (release.row().envId() instanceof String owner && !owner.equals(env.id())) {
             throw new ProblemException(Problem.of(
                             ErrorCode.INVALID_ARGUMENT,
@@ -116,13 +137,13 @@ final class DeployWriter {
         }
         registry.requireImages(release);
         return plan(
-                rollback ? deploys.namedAsForRelease(release.id(), env) : env,
+                mode == Mode.ROLLBACK ? deploys.namedAsForRelease(release.id(), env) : env,
                 release.id(),
                 "v" + release.number(),
                 release.images(),
                 release.manifest(),
                 only,
-                rollback);
+                mode);
     }
 
     /** @throws ProblemException if the manifest requests something that the cluster or the tenant cannot have */
@@ -133,7 +154,7 @@ final class DeployWriter {
             ReleaseImages images,
             Manifest manifest,
             Set<String> only) {
-        return plan(env, releaseId, label, images, manifest, only, false);
+        return plan(env, releaseId, label, images, manifest, only, Mode.DEPLOY);
     }
 
     private DeployPlan plan(
@@ -143,21 +164,18 @@ final class DeployWriter {
             ReleaseImages images,
             Manifest manifest,
             Set<String> only,
-            boolean rollback) {
+            Mode mode) {
         EffectiveManifest effective = manifest.effective(env.name());
         checkProcesses(effective, only);
         checkSupported(effective);
+        boolean rollback = mode == Mode.ROLLBACK;
+        boolean selective = mode != Mode.REPLACE && desired.restartsSelectively();
         DeployPlan plan = DeployPlanner.plan(
-                new DeployPlanner.Target(releaseId, label, images, effective),
-                new DeployPlanner.Present(
-                        env.id(),
-                        desired.of(env.id()),
-                        desired.processes(env),
-                        scales.of(env.id()),
-                        routes.managed(env.id()),
-                        volumes.present(env.id())),
+                new DeployPlanner.Target(releaseId, label, images, manifest, effective),
+                present(env),
                 only,
-                rollback);
+                rollback,
+                selective);
         Map<String, Integer> replicas = replicas(env, effective, plan);
         List<ProcessSpec> running = plan.sets().stream()
                 .filter(name -> replicas.getOrDefault(name, 0) > 0)
@@ -175,6 +193,27 @@ final class DeployWriter {
     DeployHistory history(Env env) {
         return new DeployHistory(
                 env.name(), deploys.succeeded(env.id()), policy.limitedDeploys().apply(env.id()));
+    }
+
+    private DeployPlanner.Present present(Env env) {
+        Map<String, RunSettings> settings = new TreeMap<>();
+        Set<String> failing = new TreeSet<>();
+        for (GroupStatus group : groups.ofEnv(env.id())) {
+            String process = group.key().processType();
+            groups.runSettings(group.key()).ifPresent(found -> settings.put(process, found));
+            if (group.failing()) {
+                failing.add(process);
+            }
+        }
+        return new DeployPlanner.Present(
+                env.id(),
+                desired.of(env.id()),
+                desired.processes(env),
+                scales.of(env.id()),
+                routes.managed(env.id()),
+                volumes.present(env.id()),
+                settings,
+                failing);
     }
 
     boolean needsApproval(Env env) {
@@ -211,7 +250,7 @@ final class DeployWriter {
 
     /** Adds a deploy or rollback to the draft, and returns its id. Empty if it is refused or changes nothing. */
     Optional<String> start(Draft draft, Env env, Release release, Request request) {
-        DeployPlan plan = plan(env, release, request.only(), request.kind().equals("rollback"));
+        DeployPlan plan = plan(env, release, request.only(), request.mode());
         // No policy may delay the return to what has run here.
         boolean exempt = request.origin() == Origin.SERVER
                 || (request.kind().equals("rollback") && history(env).covers(release, plan));
@@ -313,10 +352,14 @@ final class DeployWriter {
     private void apply(Draft draft, Env env, Release release, DeployPlan plan, String id) {
         plan.sets()
                 .forEach(process -> draft.append(new DesiredRelease(process, release.id(), id, plan.effectiveHash())
-                        .event(env.key(), env.owner())));
+                        .event(env.key(), env.owner(), plan.selective())));
         plan.removes()
-                .forEach(process -> draft.append(
-                        new DesiredRelease(process, null, id, plan.effectiveHash()).event(env.key(), env.owner())));
+                .forEach(process -> draft.append(new DesiredRelease(process, null, id, plan.effectiveHash())
+                        .event(env.key(), env.owner(), plan.selective())));
+        if (!plan.retries().isEmpty()) {
+            draft.append(scales.restarted(env, plan.retries(), draft.newId("restart"))
+                    .correlatedWith(id));
+        }
         if (!plan.clamps().isEmpty()) {
             draft.append(scales.clamped(env, plan.clamps()).correlatedWith(id));
         }
@@ -335,7 +378,7 @@ final class DeployWriter {
         desired.of(env.id()).stream()
                 .filter(old -> old.processType().equals(process) && old.releaseId() != null)
                 .forEach(old -> draft.append(new DesiredRelease(process, null, old.deployId(), old.effectiveHash())
-                        .event(env.key(), env.owner())));
+                        .event(env.key(), env.owner(), false)));
         deploys.open(env.id()).stream()
                 .filter(old -> old.processTypes().equals(List.of(process)))
                 .forEach(old ->

@@ -17,7 +17,7 @@ class SecretDeciderTest {
     private static final SecretState ABSENT = new SecretState.Absent();
 
     private static SecretState apply(SecretState state, SecretCommand command, String id) {
-        if (SecretDecider.decide(state, command, id) instanceof Decision.Accepted<SecretEvent>(var events)) {
+        if (SecretDecider.decide(state, command, id, List.of()) instanceof Decision.Accepted<SecretEvent>(var events)) {
             if (!events.isEmpty() && events.getLast() instanceof SecretEvent.VersionSet set) {
                 return new SecretState.Current(
                         set.versionId(), set.number(), set.cause(), set.fingerprint(), set.keys());
@@ -28,16 +28,16 @@ class SecretDeciderTest {
 
     @Test
     void theFirstVersionMakesTheBundle() {
-        assertThat(SecretDecider.decide(ABSENT, new Write("set", "fp", List.of("A")), "sv_1"))
+        assertThat(SecretDecider.decide(ABSENT, new Write("set", "fp", List.of("A")), "sv_1", List.of("A")))
                 .isEqualTo(Decision.accept(List.of(
                         new SecretEvent.Created("platform_env_v1"),
-                        new SecretEvent.VersionSet("sv_1", 1, "set", "fp", List.of("A")))));
+                        new SecretEvent.VersionSet("sv_1", 1, "set", "fp", List.of("A"), List.of("A")))));
     }
 
     @Test
     void theSameContentIsUnchanged() {
         SecretState current = apply(ABSENT, new Write("set", "fp", List.of("A")), "sv_1");
-        assertThat(SecretDecider.decide(current, new Write("import", "fp", List.of("A")), "sv_2"))
+        assertThat(SecretDecider.decide(current, new Write("import", "fp", List.of("A")), "sv_2", List.of()))
                 .isEqualTo(Decision.unchanged());
     }
 
@@ -46,14 +46,14 @@ class SecretDeciderTest {
         SecretState unset = apply(ABSENT, new Write("unset", "empty", List.of()), "sv_1");
         SecretState confirmed = apply(unset, new ConfirmNone("empty"), "sv_2");
         assertThat(confirmed).isEqualTo(new SecretState.Current("sv_2", 2, "confirm_none", "empty", List.of()));
-        assertThat(SecretDecider.decide(confirmed, new ConfirmNone("empty"), "sv_3"))
+        assertThat(SecretDecider.decide(confirmed, new ConfirmNone("empty"), "sv_3", List.of()))
                 .isEqualTo(Decision.unchanged());
     }
 
     @Test
     void variablesAreNotConfirmedAway() {
         SecretState current = apply(ABSENT, new Write("set", "fp", List.of("A")), "sv_1");
-        assertThat(SecretDecider.decide(current, new ConfirmNone("empty"), "sv_2"))
+        assertThat(SecretDecider.decide(current, new ConfirmNone("empty"), "sv_2", List.of()))
                 .isInstanceOfSatisfying(
                         Decision.Refused.class,
                         refused -> assertThat(refused.problem().code()).isEqualTo(ErrorCode.INVALID_STATE));

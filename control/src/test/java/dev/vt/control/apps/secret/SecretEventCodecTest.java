@@ -15,9 +15,15 @@ class SecretEventCodecTest {
             "created", new SecretEvent.Created("platform_env_v1"),
             "version_set",
                     new SecretEvent.VersionSet(
-                            VERSION, 3, "set", "hmac-sha256:" + "0f".repeat(32), List.of("API_KEY", "DB_PASSWORD")),
+                            VERSION,
+                            3,
+                            "set",
+                            "hmac-sha256:" + "0f".repeat(32),
+                            List.of("API_KEY", "DB_PASSWORD"),
+                            null),
             "confirm_none",
-                    new SecretEvent.VersionSet(VERSION, 1, "confirm_none", "hmac-sha256:" + "0f".repeat(32), List.of()),
+                    new SecretEvent.VersionSet(
+                            VERSION, 1, "confirm_none", "hmac-sha256:" + "0f".repeat(32), List.of(), null),
             "material_shredded", new SecretEvent.MaterialShredded(List.of(VERSION)));
 
     @Test

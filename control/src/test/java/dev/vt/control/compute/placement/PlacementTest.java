@@ -109,6 +109,48 @@ class PlacementTest {
     }
 
     @Test
+    void anInstanceOutlivesNewRoutesAndTheRollbackOfAnUnfinishedDeploy() {
+        FakeNode node = join(4096);
+        untilDeploy(shop.deployed("one", Shop.MANIFEST), "succeeded");
+        Map<String, NodePlan.Assignment> plan = node.plan();
+        String instance = plan.keySet().iterator().next();
+
+        untilDeploy(shop.deployed("one", Shop.MANIFEST.replace("shop.example", "www.example")), "succeeded");
+        assertThat(shop.route("api.example.com").status()).isEqualTo(201);
+        String unfinished = shop.deployed("two", Shop.MANIFEST);
+        untilDeploy(
+                shop.client()
+                        .post(
+                                shop.org() + "/deploys/" + unfinished + "/rollbacks",
+                                Json.object().put("allow_destructive", true))
+                        .id(),
+                "succeeded");
+
+        assertThat(node.plan()).isEqualTo(plan);
+        assertThat(backends().values())
+                .hasSize(2)
+                .allSatisfy(route -> assertThat(route)
+                        .extracting(Backends.Backend::instanceId)
+                        .containsExactly(instance));
+    }
+
+    @Test
+    void aNewReleaseRetriesAFailingProcessThatItDoesNotChange() {
+        FakeNode node = join(4096);
+        String manifest = Shop.MANIFEST + "[processes.web.restart]\npolicy = \"never\"\n";
+        untilDeploy(shop.deployed("one", manifest), "succeeded");
+        String exited = node.plan().keySet().iterator().next();
+        node.exit(exited, 1);
+
+        TestReply deploy = shop.deploy(shop.released("one", manifest + "[processes.db.resources]\nmemory = \"128Mi\""));
+
+        assertThat(deploy.json().at("/receipt/changes").findValuesAsText("summary"))
+                .contains("is failing; replaces 1 (rolling, surge 1)");
+        untilDeploy(deploy.id(), "succeeded");
+        assertThat(node.plan()).hasSize(2).doesNotContainKey(exited);
+    }
+
+    @Test
     void aDeployBecomesAnInstanceABackendAndASuccess() {
         FakeNode node = join(4_096);
         String deploy = shop.deployed("one", Shop.MANIFEST);

@@ -28,6 +28,8 @@ class DeployDeciderTest {
                 List.of("web"),
                 List.of(),
                 new TreeMap<>(),
+                true,
+                List.of(),
                 List.of(),
                 List.of(),
                 "rolling",

@@ -88,14 +88,14 @@ class ProcessImagesTest {
     }
 
     @Test
-    void aDependentProcessIsReplacedByEveryRelease() {
+    void aDependentProcessKeepsRunningWhenItsDependencyIsReplaced() {
         String manifest = MANIFEST + "depends_on = [\"web\"]\n";
         shop.deployed("one", manifest);
         String before = specHash("db");
 
         shop.deployed("two", manifest);
 
-        assertThat(specHash("db")).isNotEqualTo(before);
+        assertThat(specHash("db")).isEqualTo(before);
     }
 
     @Test
