@@ -100,6 +100,7 @@ stage_slow() {
 }
 
 stage_roles() {
+  command -v micromamba >/dev/null || die "this stage needs micromamba, which installs PostgreSQL 17"
   build_all
   maven -T 2 test -pl runtime,agent,edge,control -am -Dvt.excludedGroups=matrix -Dvt.groups=roles
 }

@@ -80,7 +80,7 @@ paths:
               type: object
               properties:
                 image: { type: string, minLength: 1, maxLength: 512, description: "The default is the current reference, whose tag may have moved." }
-                name: { type: string, pattern: "^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$", description: "For a newer major version: the new database, which receives the data and the attachments." }
+                name: { type: string, pattern: "^[a-z]([a-z0-9-]{0,38}[a-z0-9])?$", description: "For a newer major version or a locale conversion: the new database, which receives the data and the attachments." }
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
         "201": { $ref: "#/components/responses/DatabaseMutation" }

@@ -120,7 +120,7 @@ export function Upgrade({ database }: DatabaseProps) {
         },
         name: {
           label: 'New database',
-          hint: 'Only for a newer major version. Clients are refused until the data is copied to it, and are then attached to it.',
+          hint: 'Only for a newer major version or a locale conversion. Clients are refused until the data is copied to it, and are then attached to it.',
           codes: ['name_taken'],
         },
       }}

@@ -151,7 +151,7 @@ final class DatabaseCommands {
                 names = "--as",
                 paramLabel = "NAME",
                 description =
-                        "For a newer major version: the new database, which receives the data and the attachments")
+                        "For a newer major version or a locale conversion: the new database, which receives the data and the attachments")
         private @Nullable String name;
 
         @Mixin

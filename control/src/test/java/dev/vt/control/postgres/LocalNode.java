@@ -11,20 +11,20 @@ import dev.vt.control.testing.TestStream;
 import dev.vt.images.DurableFiles;
 import dev.vt.kernel.Json;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-/** A node that runs the scripts of databases as local processes, with the PostgreSQL of this machine. Each environment gets a directory. */
+/** A node that runs the scripts of databases as local processes. Each environment gets a directory. */
 final class LocalNode {
     private static final Path SCRIPTS = Path.of("src/main/resources/dev/vt/control/postgres/guest");
 
@@ -32,11 +32,13 @@ final class LocalNode {
 
     private final TestNode node;
     private final Path root;
+    private final Path binaries;
     private final Map<String, Server> servers = new HashMap<>();
     private final Thread dispatcher;
     private volatile boolean closed;
 
-    LocalNode(TestServer server) throws IOException {
+    LocalNode(TestServer server, Path binaries) throws IOException {
+        this.binaries = binaries;
         this.root = Files.createTempDirectory("vt-pg");
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));
         for (String script : List.of("start.sh", "member.sh")) {
@@ -68,7 +70,7 @@ final class LocalNode {
             }
             Map<String, String> variables = Map.of(
                     "PATH",
-                    binaries() + ":/usr/bin:/bin",
+                    binaries + ":/usr/bin:/bin",
                     "PGDATA",
                     home + "/data",
                     "PGHOST",
@@ -89,12 +91,6 @@ final class LocalNode {
         return servers.get(instanceId);
     }
 
-    private static Path binaries() throws IOException {
-        try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
-            return versions.max(Comparator.naturalOrder()).orElseThrow().resolve("bin");
-        }
-    }
-
     private ProcessBuilder command(Map<String, String> variables, List<String> argv) {
         List<String> line = new ArrayList<>();
         if (System.getProperty("user.name").equals("root")) {
@@ -109,6 +105,29 @@ final class LocalNode {
 
     int port(String instanceId) throws IOException {
         return Integer.parseInt(requireNonNull(server(instanceId).variables().get("PGPORT")));
+    }
+
+    /** Returns the directory with the volume, the scratch files and the log of an instance. */
+    Path home(String instanceId) throws IOException {
+        return requireNonNull(
+                Path.of(requireNonNull(server(instanceId).variables().get("PGDATA")))
+                        .getParent());
+    }
+
+    /** Runs a psql script in the database {@code app}. */
+    void asSuperuser(String instanceId, String script) throws IOException, InterruptedException {
+        Process psql = command(
+                        server(instanceId).variables(),
+                        List.of(binaries + "/psql", "-Xq", "-vON_ERROR_STOP=1", "-Upostgres", "app"))
+                .redirectErrorStream(true)
+                .start();
+        try (OutputStream input = psql.getOutputStream()) {
+            input.write(script.getBytes(StandardCharsets.UTF_8));
+        }
+        String output = new String(psql.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (psql.waitFor() != 0) {
+            throw new IOException(output);
+        }
     }
 
     private void serve(OpenExec request) {

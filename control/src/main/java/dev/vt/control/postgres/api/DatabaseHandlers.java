@@ -90,7 +90,8 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
             @Doc("The default is the current reference, whose tag may have moved.") @Text(min = 1, max = 512) @Nullable
             String image,
 
-            @Doc("For a newer major version: the new database, which receives the data and the attachments.")
+            @Doc(
+                    "For a newer major version or a locale conversion: the new database, which receives the data and the attachments.")
             @Text(pattern = NAME)
             @Nullable
             String name) {}

@@ -4,6 +4,7 @@ import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.overview.RunningOperation;
 import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.Observation;
 import dev.vt.control.postgres.lifecycle.Services;
 import dev.vt.eventlog.Owner;
 import dev.vt.manifest.Sizes;
@@ -12,7 +13,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the problems and the running operations of databases. A missing instance is reported for its app. Thread-safe. */
@@ -22,20 +25,54 @@ record DatabaseOverview(Services services, DatabaseViews views) {
     private static final Duration MAX_LAG = Duration.ofMinutes(5);
     private static final int MIN_FREE_PERCENT = 15;
 
+    /** Leaves space for a suffix within the 40 characters of a name. */
+    private static final int MAX_STEM = 35;
+
     List<ActiveProblem> problems(Predicate<Owner> visible) {
         Instant now = services.context().clock().instant();
-        return services.databases().live().stream()
+        List<Database> all = services.databases().live();
+        return all.stream()
                 .filter(database -> visible.test(database.owner())
                         && !database.isDrill()
                         && !database.isTemporary()
                         && database.phase() != Database.Phase.DELETING)
-                .flatMap(database -> problems(
-                        subject(database),
-                        views.of(database),
-                        services.archives().storeFor(database).isPresent(),
-                        now)
-                        .stream())
+                .flatMap(database -> Stream.concat(
+                        problems(
+                                subject(database),
+                                views.of(database),
+                                services.archives().storeFor(database).isPresent(),
+                                now)
+                                .stream(),
+                        asciiSearch(database, all).stream()))
                 .toList();
+    }
+
+    /** A database that was upgraded is no longer reported, unless it still has clients. */
+    private Optional<ActiveProblem> asciiSearch(Database database, List<Database> all) {
+        Observation.Server server =
+                services.databases().observation(database.id()).server();
+        if (server == null
+                || !server.asciiSearch()
+                || (database.clients().attachments().isEmpty()
+                        && all.stream().anyMatch(other -> replaces(other, database)))) {
+            return Optional.empty();
+        }
+        String name = database.name();
+        return Optional.of(ActiveProblem.warning(
+                "database_ascii_search",
+                subject(database),
+                "text search in database " + name + " is wrong for characters beyond ASCII",
+                "it was created with LC_CTYPE=C; clients are refused while the fix copies its data",
+                "vt postgres upgrade " + name + " --as " + name.substring(0, Math.min(name.length(), MAX_STEM))
+                        + "-utf8"));
+    }
+
+    private static boolean replaces(Database copy, Database source) {
+        Database.Origin origin = copy.origin();
+        return origin != null
+                && origin.upgrade()
+                && origin.databaseId().equals(source.id())
+                && copy.phase() == Database.Phase.RUNNING;
     }
 
     private static Subject subject(Database database) {

@@ -152,7 +152,7 @@ record DatabaseResponse(
             return "the standby is taking over";
         }
         if (seen.server() != null && seen.server().closedFor() != null) {
-            return "it refuses connections while it is copied to a newer major version";
+            return "it refuses connections while an upgrade copies it";
         }
         return requireNonNullElse(seen.detail(), "it has not answered recently");
     }

@@ -45,6 +45,7 @@ public record Observation(
      * @param readOnly whether it refuses writes, because its disk was full
      * @param roles the roles of attachments that it has
      * @param closedFor the upgraded copy for which it refuses clients
+     * @param asciiSearch whether it has {@code LC_CTYPE=C}, with which text search is correct only for ASCII
      */
     public record Server(
             String version,
@@ -52,7 +53,8 @@ public record Observation(
             boolean readOnly,
             long pendingWalBytes,
             List<String> roles,
-            @Nullable String closedFor) {
+            @Nullable String closedFor,
+            @OmitEmpty boolean asciiSearch) {
         public Server {
             roles = List.copyOf(roles);
         }

@@ -27,6 +27,7 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     public static final Duration LONG = Duration.ofHours(12);
 
     private static final String TASKS = PostgresManifest.script("tasks.sh");
+    private static final String TASKS_WITH_SCRUB = PostgresManifest.script("scrub.sh") + TASKS;
     private static final Duration SHORT = Duration.ofMinutes(2);
     private static final Duration ASSIGN = Duration.ofSeconds(10);
     private static final int MAX_OUTPUT = 16 << 20;
@@ -59,7 +60,11 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     public void restore(Input baseBackup, Input wal, String target, String scrubSql) throws IOException {
         text(LONG, baseBackup, "unpack");
         text(LONG, wal, "replay", target);
-        text(LONG, stdin -> stdin.write(scrubSql.getBytes(UTF_8)), "publish");
+        if (scrubSql.isEmpty()) {
+            text(LONG, Input.NONE, "publish");
+        } else {
+            text(LONG, stdin -> stdin.write(scrubSql.getBytes(UTF_8)), "scrub");
+        }
     }
 
     /** Creates the data directory from a dump of another server, which may have an older major version. */
@@ -185,7 +190,8 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
 
     private InputStream start(Duration timeout, Input input, Map<String, String> variables, String... task)
             throws IOException {
-        List<String> argv = Stream.concat(Stream.of("sh", "-c", TASKS, "tasks.sh"), Stream.of(task))
+        String script = task[0].equals("scrub") ? TASKS_WITH_SCRUB : TASKS;
+        List<String> argv = Stream.concat(Stream.of("sh", "-c", script, "tasks.sh"), Stream.of(task))
                 .toList();
         return commands.start(
                 instance.nodeId(),

@@ -70,6 +70,10 @@ public final class Report {
         return values.containsKey("read_only");
     }
 
+    public boolean asciiSearch() {
+        return values.containsKey("ascii_search");
+    }
+
     public MemberReport member() throws IOException {
         List<String> facts = values.getOrDefault("fact", List.of());
         return new MemberReport(

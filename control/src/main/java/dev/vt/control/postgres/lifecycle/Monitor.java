@@ -96,7 +96,8 @@ final class Monitor {
                 status.readOnly(),
                 (long) left * PostgresInstance.SEGMENT_BYTES,
                 requireNonNullElse(roles, List.of()),
-                closedFor);
+                closedFor,
+                status.asciiSearch());
         save(
                 new Observation(
                         services.now(),
@@ -199,7 +200,9 @@ final class Monitor {
         Observation.Archived wal = observation.archived();
         return Arrays.asList(
                 observation.releaseId(),
-                server == null ? null : Arrays.asList(server.readOnly(), server.roles(), server.closedFor()),
+                server == null
+                        ? null
+                        : Arrays.asList(server.readOnly(), server.roles(), server.closedFor(), server.asciiSearch()),
                 observation.standby() == null ? null : observation.standby().problem(),
                 observation.detail(),
                 wal == null ? null : wal.restorePoint(),

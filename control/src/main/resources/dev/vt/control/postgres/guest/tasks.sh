@@ -40,6 +40,9 @@ start_staging() {
 shut_down_staging() { pg_ctl -s -D "$staging" -m fast -t 3600 stop; }
 publish_staging() {
   shut_down_staging
+  publish_directory
+}
+publish_directory() {
   create_reserve
   mv "$staging" "$PGDATA"
   sync -f "$volume" 2>/dev/null || sync
@@ -49,9 +52,9 @@ task_exists() { if [ -d "$PGDATA" ]; then echo yes; else echo no; fi; }
 
 create_staging() {
   clear_staging
-  # Unlike the locales of libc, the built-in one sorts alike in every image.
+  # Unlike the locales of libc, the built-in one sorts alike in every image. Text search and pg_trgm still classify characters by LC_CTYPE.
   set -- --locale=C.UTF-8
-  if initdb --help | grep -q builtin-locale; then set -- --locale=C --locale-provider=builtin --builtin-locale=C.UTF-8; fi
+  if initdb --help | grep -q builtin-locale; then set -- --locale=C --lc-ctype=C.UTF-8 --locale-provider=builtin --builtin-locale=C.UTF-8; fi
   initdb -D "$staging" -U postgres -A trust -E UTF8 --data-checksums --wal-segsize=4 "$@" >/dev/null
   start_staging
 }
@@ -64,10 +67,16 @@ task_initialize() {
 
 task_dump() { pg_dumpall -U postgres; }
 
+# Earlier releases created databases with LC_CTYPE=C, which a dump would carry along. Rows pass unchanged.
+convert_ctype() {
+  LC_ALL=C sed -e '/^COPY .* FROM stdin;$/,/^\\\.$/b' \
+    -e "/^CREATE DATABASE /s/ = builtin LOCALE = 'C' BUILTIN_LOCALE = 'C.UTF-8'/& LC_CTYPE = 'C.UTF-8'/"
+}
+
 # Reads the output of task_dump. An error must not quote a row.
 task_load() {
   create_staging
-  LC_ALL=C sed '1,/^CREATE ROLE postgres;$/s/^CREATE ROLE postgres;$//' | sql -v VERBOSITY=terse >/dev/null
+  LC_ALL=C sed '1,/^CREATE ROLE postgres;$/s/^CREATE ROLE postgres;$//' | convert_ctype | sql -v VERBOSITY=terse >/dev/null
   sql -c 'ALTER DATABASE app CONNECTION LIMIT -1'
   vacuumdb -q -U postgres --all --analyze-only
   shut_down_staging
@@ -103,23 +112,11 @@ SCRIPT
   rm -r "$volume/spool"
 }
 
-# Reads SQL that must succeed before the restored data becomes reachable.
+# Makes restored or loaded data reachable as it is. task_scrub in scrub.sh is the alternative.
 task_publish() {
-  script=$(cat)
   start_staging
-  # With -c and a statement in front, psql interprets no backslash command, and the script is one transaction.
-  output=$(as_owner -v VERBOSITY=verbose -c "SELECT; $script" 2>&1 >/dev/null) || fail_scrub "$(printf '%s\n' "$output" | head -n 1)"
+  as_owner -c SELECT >/dev/null
   publish_staging
-}
-
-# Users who may not read the source see this error. The messages of the classes 23 (constraints) and 42 (syntax, names and
-# permissions) name only objects; those of the others can quote a value.
-fail_scrub() {
-  case $1 in
-    'ERROR:  23'???:* | 'ERROR:  42'???:*) fail "the scrub script failed: ${1#ERROR:  ?????: }" ;;
-    'ERROR:  '?????:*) fail "the scrub script failed with SQLSTATE $(echo "$1" | cut -c9-13); the message is withheld because it can quote data" ;;
-    *) fail "the scrub script lost its connection to PostgreSQL" ;;
-  esac
 }
 
 # Reads SQL for the superuser. It contains passwords, so no statement is logged.
@@ -145,6 +142,7 @@ task_status() {
   sql -c "SELECT 'time ' || (extract(epoch FROM clock_timestamp()) * 1e6)::bigint" \
     -c "SELECT 'last_commit ' || xid FROM pg_last_committed_xact()" \
     -c "SELECT 'last_segment ' || pg_walfile_name(pg_current_wal_lsn())" \
+    -c "SELECT 'ascii_search true' FROM pg_database WHERE datname = 'app' AND datctype = 'C' AND datlocprovider = 'b'" \
     -c "SELECT 'version ' || split_part(current_setting('server_version'), ' ', 1)"
   task_pending
 }

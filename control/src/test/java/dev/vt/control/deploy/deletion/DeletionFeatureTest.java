@@ -132,34 +132,48 @@ class DeletionFeatureTest {
 
     @Test
     void aProjectIsDeletedWithItsDatabasesUnlessAnotherProjectUsesThem() {
-        Shop shop = Shop.on(server);
-        TestClient client = shop.client();
-        String project = project(shop);
-        server.images().put(POSTGRES, "postgres");
-        ObjectNode request = Json.object()
-                .put("name", "main")
-                .put("image", POSTGRES)
-                .set("project_id", client.get(project).json().path("id"));
-        String database = shop.org() + "/databases/"
-                + client.post(shop.org() + "/databases", request).id();
-        String outside = database + "/attachments/" + shop.another("blog").envId();
-        client.put(database + "/attachments/" + shop.envId(), Json.object());
-        client.put(outside, Json.object());
-        String ownApp = client.get(shop.org() + "/apps?name=pg-main")
-                .json()
-                .at("/items/0/id")
-                .asText();
+        // Without a node, the database would fail and could not be attached.
+        try (TestNode node = TestNode.on(server, "database-host")) {
+            await(
+                    "an active node",
+                    () -> server.operator()
+                            .get("/v1/nodes/" + node.id())
+                            .json()
+                            .path("state")
+                            .asText()
+                            .equals("active"));
+            Shop shop = Shop.on(server);
+            TestClient client = shop.client();
+            String project = project(shop);
+            server.images().put(POSTGRES, "postgres");
+            ObjectNode request = Json.object()
+                    .put("name", "main")
+                    .put("image", POSTGRES)
+                    .set("project_id", client.get(project).json().path("id"));
+            String database = shop.org() + "/databases/"
+                    + client.post(shop.org() + "/databases", request).id();
+            String outside = database + "/attachments/" + shop.another("blog").envId();
+            assertThat(client.put(database + "/attachments/" + shop.envId(), Json.object())
+                            .code())
+                    .isEmpty();
+            assertThat(client.put(outside, Json.object()).code()).isEmpty();
+            String ownApp = client.get(shop.org() + "/apps?name=pg-main")
+                    .json()
+                    .at("/items/0/id")
+                    .asText();
 
-        assertThat(cascade(client, shop.org() + "/apps/" + ownApp).toString()).contains("invalid_state", "vt postgres");
-        assertThat(cascade(client, project).toString()).contains("invalid_state", "vt postgres detach main");
-        assertThat(client.get(shop.env()).status()).isEqualTo(200);
+            assertThat(cascade(client, shop.org() + "/apps/" + ownApp).toString())
+                    .contains("invalid_state", "vt postgres");
+            assertThat(cascade(client, project).toString()).contains("invalid_state", "vt postgres detach main");
+            assertThat(client.get(shop.env()).status()).isEqualTo(200);
 
-        client.delete(outside);
-        TestReply deleted = cascade(client, project);
-        assertThat(kinds(deleted.json().at("/receipt/changes")))
-                .as("%s", deleted)
-                .containsExactly("env", "app", "database", "project");
-        assertThat(client.get(database).json().path("status").asText()).isEqualTo("deleted");
+            client.delete(outside);
+            TestReply deleted = cascade(client, project);
+            assertThat(kinds(deleted.json().at("/receipt/changes")))
+                    .as("%s", deleted)
+                    .containsExactly("env", "app", "database", "project");
+            assertThat(client.get(database).json().path("status").asText()).isEqualTo("deleted");
+        }
     }
 
     @Test
