@@ -82,8 +82,8 @@ class SelectiveRestartsTest {
                 "vars +A" + REPLACES,
                 "secrets.env = true",
                 "secrets.env" + REPLACES,
-                "stop.signal = \"TERM\"",
-                "stop" + REPLACES,
+                "stop.signal = \"TERM\"\nscaling.max = 6",
+                "scaling, stop" + REPLACES,
                 ROUTE.replace("80", "81"),
                 "PORT 80 -> 81" + REPLACES));
         lines.forEach((addition, line) -> {
