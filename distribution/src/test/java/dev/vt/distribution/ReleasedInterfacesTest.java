@@ -22,7 +22,7 @@ class ReleasedInterfacesTest {
     private static final String GLOBAL_FLAGS = "*";
 
     static List<String> releases() {
-        return List.of("b118f669", "cbc874ef");
+        return List.of("b118f669", "cbc874ef", "6be5845c");
     }
 
     static Path fixtures(String release) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** If one of these hashes changes, an upgrade restarts running apps. The expected files are never regenerated. */
@@ -22,9 +23,9 @@ class ReleasedManifestsTest {
     private static final Path RELEASED = Path.of(System.getProperty("vt.root"), "control/src/test/resources/released");
 
     @ParameterizedTest
-    @ValueSource(strings = {"everything", "shop", "smallest", "tasks"})
-    void aManifestKeepsItsHashesWhenParsedAndWhenStored(String name) throws IOException {
-        Path directory = RELEASED.resolve("cbc874ef/manifests");
+    @CsvSource({"cbc874ef, everything", "cbc874ef, shop", "cbc874ef, smallest", "cbc874ef, tasks", "6be5845c, stack"})
+    void aManifestKeepsItsHashesWhenParsedAndWhenStored(String version, String name) throws IOException {
+        Path directory = RELEASED.resolve(version + "/manifests");
         byte[] toml = Files.readAllBytes(directory.resolve(name + ".toml"));
         Manifest parsed = ((ManifestResult.Valid) Manifests.read(toml)).manifest();
         Manifest stored = Manifest.ofNormalized(Json.parse(Json.bytes(parsed.normalized())));
@@ -34,7 +35,7 @@ class ReleasedManifestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b118f669", "cbc874ef"})
+    @ValueSource(strings = {"b118f669", "cbc874ef", "6be5845c"})
     void aStoredReleaseKeepsItsHashes(String version) throws IOException {
         JsonNode payload = Files.readAllLines(RELEASED.resolve(version + "/events.jsonl")).stream()
                 .filter(line -> line.contains("release/release.created@1.json"))

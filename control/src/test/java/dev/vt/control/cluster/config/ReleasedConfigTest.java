@@ -30,7 +30,7 @@ class ReleasedConfigTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"b118f669", "cbc874ef"})
+    @ValueSource(strings = {"b118f669", "cbc874ef", "6be5845c"})
     void everyReleasedKeyIsAccepted(String release) throws IOException {
         JsonNode released = defaults(release);
 
@@ -40,7 +40,7 @@ class ReleasedConfigTest {
 
     /** Events before the first revision are applied with the defaults, so a replay would produce other rows. */
     @ParameterizedTest
-    @ValueSource(strings = {"b118f669", "cbc874ef"})
+    @ValueSource(strings = {"b118f669", "cbc874ef", "6be5845c"})
     void theDefaultsThatCoreProjectionsReadNeverChange(String release) throws IOException {
         assertThat(ConfigSchema.flat(defaults(release))).containsKeys(READ_BY_CORE_PROJECTIONS.toArray(String[]::new));
         assertThat(ConfigDiff.of(defaults(release), ConfigState.initial().document())
