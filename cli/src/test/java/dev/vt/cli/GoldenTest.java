@@ -33,7 +33,7 @@ class GoldenTest {
         return GoldenCases.all().stream();
     }
 
-    private void prepare() throws IOException {
+    static void prepare(Path home) throws IOException {
         Files.writeString(home.resolve("vt.toml"), """
                 schema_version = "v1"
                 [image]
@@ -60,7 +60,7 @@ class GoldenTest {
     @ParameterizedTest
     @MethodSource("cases")
     void outputMatchesTheGoldenFile(GoldenCases.Case golden) throws IOException {
-        prepare();
+        prepare(home);
         try (StubApi api = new StubApi()) {
             golden.setup().accept(api);
             Invocation done = Invocation.run(

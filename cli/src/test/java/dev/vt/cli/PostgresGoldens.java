@@ -13,7 +13,7 @@ final class PostgresGoldens extends GoldenCases {
     private static final String ID = "pg_01k9ejze95es8r65rzyjka792g";
     private static final String ALL = O + "/databases";
     private static final String ITEM = ALL + "/" + ID;
-    private static final String READY = database("ready", """
+    static final String READY = database("ready", """
             "version":"17.6","node":"node-1","standby":{"status":"in_sync","node":"node-2","lag_bytes":0},"free_bytes":8589934592,
             "last_drill":{"id":"x","status":"failed","detail":"no node has enough memory","updated_at":"2030-01-02T03:00:00Z"},
             "restored_from":{"database_id":"%s","time":"2030-01-01T00:00:00Z","drill":false},""".formatted(ID));

@@ -15,11 +15,12 @@ import java.util.List;
 /** Registers {@code vt apps}. */
 public final class AppCli implements ResourceProvider {
     public static final ResourceType APP = ResourceType.inOrg(
-            "app",
-            Column.of("ID", "id"),
-            Column.of("NAME", "name"),
-            Column.of("PROJECT", "project_id"),
-            Column.time("CREATED", "created_at"));
+                    "app",
+                    Column.of("ID", "id"),
+                    Column.of("NAME", "name"),
+                    Column.of("PROJECT", "project_id"),
+                    Column.time("CREATED", "created_at"))
+            .ownedBy("project");
 
     @Override
     public List<ResourceType> resourceTypes() {

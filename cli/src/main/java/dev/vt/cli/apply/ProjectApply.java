@@ -46,9 +46,8 @@ public final class ProjectApply {
         this.wait = wait;
         Globals globals = session.globals();
         String project = source.file().project().name();
-        if (globals.app != null
-                || globals.env != null
-                || (globals.project != null && !globals.project.equals(project))) {
+        String flag = session.target().flag("project");
+        if (globals.app != null || globals.env != null || (flag != null && !flag.equals(project))) {
             throw ProjectSource.invalid(
                     "the project file selects the project " + project + " with all its apps",
                     "remove --project, --app and --env");

@@ -105,7 +105,8 @@ final class AuthCommands {
         }
 
         private String bootstrap(Session session, String file) throws IOException {
-            if (email == null || session.globals().org == null) {
+            String org = session.target().flag("org");
+            if (email == null || org == null) {
                 throw usage("the first sign-in needs --email and --org");
             }
             String code = InputFiles.text(session.shell().workingDirectory().resolve(file))
@@ -114,7 +115,7 @@ final class AuthCommands {
                     .mutate(
                             "POST",
                             "/v1/bootstrap",
-                            Map.of("code", code, "email", email, "org_name", session.globals().org),
+                            Map.of("code", code, "email", email, "org_name", org),
                             session.idempotencyKey(),
                             "creating the first operator");
             return response.str("secret");

@@ -56,8 +56,9 @@ final class LoginTarget {
                 .filter(known -> url.toString().equals(known.get("server")))
                 .orElse(Map.of()));
         fields.put("server", url.toString());
-        if (session.globals().org != null) {
-            fields.put("org", session.globals().org);
+        String org = session.target().flag("org");
+        if (org != null) {
+            fields.put("org", org);
         }
         ca(session, url)
                 .ifPresent(pem -> fields.put("ca_file", settings.storeCa(pem).toString()));

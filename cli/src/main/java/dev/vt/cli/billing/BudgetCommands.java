@@ -27,10 +27,17 @@ final class BudgetCommands {
     static final class ListBudgets extends VtCommand {
         @Override
         protected int run(Session session) {
-            List<Doc> items = session.api()
-                    .get(session.target().orgPath() + "/budgets", "listing budgets")
-                    .get("items")
-                    .items();
+            String project = session.target().filter("project");
+            List<Doc> items =
+                    session
+                            .api()
+                            .get(session.target().orgPath() + "/budgets", "listing budgets")
+                            .get("items")
+                            .items()
+                            .stream()
+                            .filter(item -> project.isEmpty()
+                                    || item.as(Budget.class).projectId().equals(project))
+                            .toList();
             session.printList("budget", items, Budget.class, budgets -> {
                 Table table = new Table("FOR", "BUDGET", "SPENT", "FORECAST", "STATE");
                 for (Budget budget : budgets) {

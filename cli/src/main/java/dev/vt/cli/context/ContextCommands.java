@@ -84,10 +84,10 @@ final class ContextCommands {
             }
             Map<String, String> fields = new TreeMap<>();
             put(fields, "server", session.globals().server);
-            put(fields, "org", session.globals().org);
-            put(fields, "project", session.globals().project);
-            put(fields, "app", session.globals().app);
-            put(fields, "env", session.globals().env);
+            put(fields, "org", session.target().flag("org"));
+            put(fields, "project", session.target().flag("project"));
+            put(fields, "app", session.target().flag("app"));
+            put(fields, "env", session.target().flag("env"));
             put(fields, "ca_file", caFile);
             Settings settings = session.settings();
             settings.contexts().put(name, fields);

@@ -78,6 +78,17 @@ public final class Globals {
         }
     }
 
+    /** Returns the value of {@code --org}, {@code --project}, {@code --app} or {@code --env}. */
+    @Nullable
+    String target(String field) {
+        return switch (field) {
+            case "org" -> org;
+            case "project" -> project;
+            case "app" -> app;
+            default -> env;
+        };
+    }
+
     public boolean isJson() {
         return json || "json".equals(format);
     }

@@ -21,7 +21,8 @@ public final class Hints {
 
     private static final Set<String> OF_CLUSTER =
             Set.of("auth", "login", "cluster", "config", "edges", "nodes", "orgs", "users");
-    private static final Set<String> OF_ORG = Set.of("apps", "projects", "launch");
+    private static final String OF_ORG = "vt (apps|projects|launch|registries|(postgres|volumes) list)( .*)?";
+    private static final String OF_APP = "vt (envs (list|create)|releases (list|describe|diff))( .*)?";
     private static final Set<String> NESTED_IN_ORGS = Set.of("members", "quotas", "service-principals", "usage");
     private static final Set<String> READS_MANIFEST = Set.of("deploy", "apply", "plan", "diff", "manifest");
 
@@ -48,12 +49,16 @@ public final class Hints {
         if (LOCAL.contains(command) || words.contains("--help")) {
             return false;
         }
+        String line = String.join(" ", words);
+        if (RefusedFlags.reason(line, flag).isPresent() || (flag.equals("env") && line.matches(OF_APP))) {
+            return false;
+        }
         return switch (flag) {
             case "context", "server" -> true;
             case "org" ->
                 !OF_CLUSTER.contains(command)
                         || (command.equals("orgs") && words.size() > 2 && NESTED_IN_ORGS.contains(words.get(2)));
-            default -> !OF_CLUSTER.contains(command) && !OF_ORG.contains(command);
+            default -> !OF_CLUSTER.contains(command) && !line.matches(OF_ORG);
         };
     }
 

@@ -4,13 +4,16 @@ import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * the wrong directory must not act on it. Each name is resolved through the server at most once.
  */
 public final class Target {
+    private static final List<String> FIELDS = List.of("org", "project", "app", "env");
+
     private final Session session;
+    private final Set<String> used = new HashSet<>();
     private final Map<String, Found> given = new TreeMap<>();
     private final Map<String, Doc> resolved = new TreeMap<>();
     private final Map<String, Map<String, String>> manifests = new TreeMap<>();
@@ -29,6 +35,8 @@ public final class Target {
 
     /** @param repeat whether a later command finds this value only if it is given as a flag */
     private record Found(String value, String source, boolean repeat) {}
+
+    private record Named(String id, String name) {}
 
     Target(Session session) {
         this.session = session;
@@ -54,7 +62,7 @@ public final class Target {
     /** Returns the flags that another command needs to act on the parts of this target that were resolved. */
     Map<String, String> flags() {
         Map<String, String> flags = new LinkedHashMap<>();
-        for (String field : List.of("org", "project", "app", "env")) {
+        for (String field : FIELDS) {
             Doc doc = resolved.get(field);
             Found found = given.get(field);
             // A suggested command names the environment, which needs the app even if this command was given an ID.
@@ -69,6 +77,91 @@ public final class Target {
         return flags;
     }
 
+    /** Returns the fields whose flags were given and have had no effect so far. */
+    public List<String> unusedFlags() {
+        return FIELDS.stream()
+                .filter(field -> session.globals().target(field) != null && !used.contains(field))
+                .toList();
+    }
+
+    /** Returns the unresolved value of a field's flag, which the caller must apply. */
+    public @Nullable String flag(String field) {
+        used.add(field);
+        return session.globals().target(field);
+    }
+
+    /**
+     * Returns the ID that a field's flag selects, or an empty string without the flag. Only flags filter lists: a default
+     * from a variable, the manifest or the context would hide resources.
+     */
+    public String filter(String field) {
+        if (flag(field) == null) {
+            return "";
+        }
+        Doc selected = switch (field) {
+            case "org" -> org();
+            case "project" -> project();
+            case "app" -> app();
+            default -> env();
+        };
+        return selected.as(Named.class).id();
+    }
+
+    /** Returns the query parameters for {@code --project}, {@code --app} and {@code --env}, as names and values. */
+    public List<String> filterQuery() {
+        return Stream.of("project", "app", "env")
+                .filter(field -> flag(field) != null)
+                .flatMap(field -> Stream.of(field + "_id", filter(field)))
+                .toList();
+    }
+
+    /** Narrows the path of a list across orgs to the org, if one is named, and by {@link #filterQuery}. */
+    public String filtered(String path) {
+        return ApiClient.path(
+                ApiClient.path(path, "org_id", has("org") ? orgId() : ""),
+                filterQuery().toArray(String[]::new));
+    }
+
+    /**
+     * Checks a resource that was found without the flags of these fields.
+     *
+     * @throws CliException if a flag names another parent than that of the resource
+     */
+    public void requireOwner(String resource, Owner owner, List<String> fields) {
+        for (String field : fields) {
+            String flag = session.globals().target(field);
+            String id = owner.id(field);
+            if (flag == null || id.isEmpty()) {
+                continue;
+            }
+            // A token may be allowed to read a resource but not its parents.
+            String name = flag.equals(id)
+                    ? id
+                    : OwnAccess.ifVisible(() -> nameOf(field, id)).orElse(null);
+            if (name == null) {
+                continue;
+            }
+            if (!name.equals(flag)) {
+                throw new CliException(CliError.of(
+                        "not_found",
+                        4,
+                        "not_found",
+                        resource + " belongs to " + field + " " + name + ", not to " + flag,
+                        "correct or remove --" + field));
+            }
+            used.add(field);
+        }
+    }
+
+    private String nameOf(String field, String id) {
+        Doc known = resolved.get(field);
+        if (known == null || !known.as(Named.class).id().equals(id)) {
+            String base = field.equals("org") ? "/v1" : orgPath();
+            known = session.api().get(base + "/" + field + "s/" + id, "reading the " + field);
+        }
+        return known.as(Named.class).name();
+    }
+
     /** Returns whether this command has resolved an org. */
     boolean hasOrg() {
         return resolved.containsKey("org");
@@ -81,7 +174,7 @@ public final class Target {
     /** Returns the target as specified, without resolving it: {@code org=acme app=shop}. */
     public String given() {
         StringBuilder out = new StringBuilder();
-        for (String field : List.of("org", "project", "app", "env")) {
+        for (String field : FIELDS) {
             Found found = find(field);
             out.append(found == null ? "" : field + "=" + found.value() + " ");
         }
@@ -100,11 +193,6 @@ public final class Target {
 
     public Doc org() {
         return resolve("org", () -> "/v1/orgs", () -> "/v1/orgs");
-    }
-
-    /** Returns the id of the org if a flag, the context or the manifest names one, and else an empty string. */
-    public String orgIdIfGiven() {
-        return has("org") ? orgId() : "";
     }
 
     public String orgPath() {
@@ -190,7 +278,11 @@ public final class Target {
         Doc doc = isId(found.value())
                 ? session.api().get(items.get() + "/" + found.value(), "reading " + field + " " + found.value())
                 : lookUp(session.api(), field, found.value(), collection.get());
+        if (isId(found.value())) {
+            requireOwner(field + " " + found.value(), doc.as(Owner.class), FIELDS.subList(0, FIELDS.indexOf(field)));
+        }
         resolved.put(field, doc);
+        used.add(field);
         if (session.globals().verbose) {
             session.err().println("target: " + field + "=" + found.value() + " from " + found.source());
         }
@@ -271,13 +363,7 @@ public final class Target {
     }
 
     private @Nullable Found search(String field) {
-        Globals globals = session.globals();
-        String flag = switch (field) {
-            case "org" -> globals.org;
-            case "project" -> globals.project;
-            case "app" -> globals.app;
-            default -> globals.env;
-        };
+        String flag = session.globals().target(field);
         if (flag != null) {
             return new Found(flag, "--" + field, true);
         }

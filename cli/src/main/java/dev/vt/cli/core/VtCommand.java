@@ -3,6 +3,7 @@ package dev.vt.cli.core;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.shell.Shell;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -57,8 +58,16 @@ public abstract class VtCommand implements ShellCommand {
             }
         }
         Session session = new Session(shell, globals);
+        List<String> targetFlags = session.target().unusedFlags();
+        RefusedFlags.check(spec.qualifiedName(), targetFlags);
         try {
-            return run(session);
+            int exit = run(session);
+            for (String flag : session.target().unusedFlags()) {
+                if (exit == 0 && targetFlags.contains(flag)) {
+                    session.err().println("warning: --" + flag + " had no effect on " + spec.qualifiedName());
+                }
+            }
+            return exit;
         } catch (CliException e) {
             CliError error = PortOwner.explain(session, e.error());
             if (!globals.isJson()) {

@@ -124,6 +124,8 @@ public final class DoctorCommand extends VtCommand {
                 session.target().env();
             } else if (session.target().has("app")) {
                 session.target().app();
+            } else if (session.target().has("project")) {
+                session.target().project();
             } else {
                 session.target().org();
             }

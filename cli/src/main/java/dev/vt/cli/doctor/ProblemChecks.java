@@ -1,7 +1,6 @@
 package dev.vt.cli.doctor;
 
 import dev.vt.cli.core.Session;
-import dev.vt.cli.http.ApiClient;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,7 @@ final class ProblemChecks {
     private ProblemChecks() {}
 
     static List<DoctorCommand.Check> all(Session session) {
-        String path = ApiClient.path("/v1/problems", "org_id", session.target().orgIdIfGiven());
+        String path = session.target().filtered("/v1/problems");
         Response response = session.api().get(path, "listing problems").as(Response.class);
         List<DoctorCommand.Check> checks =
                 new ArrayList<>(response.items().stream().map(Problem::check).toList());

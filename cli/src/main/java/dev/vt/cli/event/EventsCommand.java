@@ -8,6 +8,7 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Option;
 @Command(description = "Print events")
 @SuppressWarnings("NullAway.Init")
 final class EventsCommand extends VtCommand {
+    private static final int DEFAULT_LIMIT = 100;
+
     private final boolean tail;
     private final boolean cluster;
 
@@ -40,9 +43,9 @@ final class EventsCommand extends VtCommand {
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "Maximum number of events (default: 100)",
-            defaultValue = "100")
-    private int limit;
+            description =
+                    "Maximum number of events (default: 100); for tail, the number of earlier events to show first")
+    private @Nullable Integer limit;
 
     /** @param tail follow new events until Ctrl-C */
     EventsCommand(boolean tail) {
@@ -57,8 +60,8 @@ final class EventsCommand extends VtCommand {
 
     @Override
     protected int run(Session session) {
-        List<String> query = new ArrayList<>();
-        if (!cluster && session.target().hasEnv()) {
+        List<String> query = new ArrayList<>(session.target().filterQuery());
+        if (!cluster && globals.env == null && session.target().hasEnv()) {
             query.addAll(List.of("env_id", session.target().env().str("id")));
         }
         if (type != null) {
@@ -72,16 +75,37 @@ final class EventsCommand extends VtCommand {
     }
 
     private int list(Session session, String base, List<String> query) {
-        String from = Times.absolute(session, since);
-        List<Doc> items = EventPages.read(session, base, query, after, limit, from == null ? "" : from);
+        List<Doc> items =
+                EventPages.read(session, base, query, after, limit == null ? DEFAULT_LIMIT : limit, from(session));
         session.printList(
                 "event", items, () -> items.forEach(event -> session.out().println(EventLine.of(event))));
         return 0;
     }
 
+    private String from(Session session) {
+        return Objects.requireNonNullElse(Times.absolute(session, since), "");
+    }
+
+    /** Returns the event after which a stream starts; null for the end of the log. */
+    private @Nullable Long start(Session session, String base, List<String> query) {
+        if (since == null && limit == null) {
+            return after;
+        }
+        long earliest = after == null ? 0 : after;
+        List<Doc> earlier = limit == null
+                ? EventPages.read(session, base, query, earliest, 1, from(session))
+                : EventPages.read(session, base, query, null, limit, from(session));
+        return earlier.isEmpty()
+                ? null
+                : Math.max(earliest, earlier.getFirst().as(Event.class).eventId() - 1);
+    }
+
+    private record Event(long eventId) {}
+
     private int follow(Session session, String base, List<String> query) {
-        if (after != null) {
-            query.addAll(List.of("after_event_id", Long.toString(after)));
+        Long start = start(session, base, query);
+        if (start != null) {
+            query.addAll(List.of("after_event_id", Long.toString(start)));
         }
         return StreamFollower.run(
                 session,

@@ -25,7 +25,8 @@ public final class ExecCli implements ResourceProvider {
                     Column.of("EXIT", "exit_code"),
                     Column.of("ENDED", "end_reason"),
                     Column.time("CREATED", "created_at"))
-            .unnamed();
+            .unnamed()
+            .ownedBy("project", "app", "env");
 
     @Override
     public List<ResourceType> resourceTypes() {

@@ -4,6 +4,7 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
+import dev.vt.cli.resource.DescribeCommand;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ final class ExecCommand extends VtCommand {
 
         @Override
         protected int run(Session session) {
+            DescribeCommand.requireInTarget(session, ExecCli.EXEC_SESSION, id);
             Doc response = session.change(
                     "DELETE", session.target().orgPath() + "/exec-sessions/" + id, null, "revoking " + id);
             new Receipt(

@@ -29,7 +29,8 @@ public final class GrantCli implements ResourceProvider {
                     Column.of("SOURCE", "source"),
                     Column.time("CREATED", "created_at"))
             .namedBy(grant -> List.of(grant.as(GrantCommands.Grant.class).email()))
-            .sortedBy("email");
+            .sortedBy("email")
+            .ownedBy("project", "app", "env");
 
     static final ResourceType REVIEW = ResourceType.inOrg(
             "access-review",

@@ -37,6 +37,7 @@ final class InstanceCommands {
 
         @Override
         protected int run(Session session) {
+            DescribeCommand.requireInTarget(session, InstanceCli.INSTANCE, id);
             Doc response = session.change(
                     "POST",
                     session.target().orgPath() + "/instances/" + id + "/restart",

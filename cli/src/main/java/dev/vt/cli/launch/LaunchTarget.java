@@ -35,7 +35,7 @@ record LaunchTarget(Session session, Doc project, Doc app, Doc env, boolean envI
         }
         Doc app = existing.orElseGet(
                 () -> post(session, "app", org + "/apps", Map.of("name", name, "project_id", project.str("id"))));
-        String envName = Objects.requireNonNullElse(session.globals().env, DEFAULT_ENV);
+        String envName = Objects.requireNonNullElse(session.target().flag("env"), DEFAULT_ENV);
         String envs = org + "/apps/" + app.str("id") + "/envs";
         Optional<Doc> env = find(session, envs, envName);
         return new LaunchTarget(
@@ -102,7 +102,7 @@ record LaunchTarget(Session session, Doc project, Doc app, Doc env, boolean envI
     }
 
     private static Doc project(Session session, String projects) {
-        String flag = session.globals().project;
+        String flag = session.target().flag("project");
         boolean missing = flag == null
                 ? !session.target().has("project") && list(session, projects).isEmpty()
                 : !Target.isId(flag) && find(session, projects, flag).isEmpty();

@@ -57,7 +57,7 @@ final class ManifestCommands {
         @Override
         protected int run(Session session) throws IOException {
             ManifestFile file = ManifestFile.read(session, manifest);
-            String environment = session.globals().env;
+            String environment = session.target().flag("env");
             Object shown = environment == null
                     ? file.manifest().normalized()
                     : file.manifest().effective(environment).processes();

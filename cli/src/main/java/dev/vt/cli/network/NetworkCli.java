@@ -44,7 +44,8 @@ public final class NetworkCli implements ResourceProvider {
                     Column.of("NODE", "node_id"),
                     Column.time("SINCE", "allocated_at"),
                     Column.time("UNTIL", "released_at"))
-            .namedBy(doc -> List.of(doc.str("address")));
+            .namedBy(doc -> List.of(doc.str("address")))
+            .ownedBy("org", "env");
 
     @Override
     public List<ResourceType> resourceTypes() {

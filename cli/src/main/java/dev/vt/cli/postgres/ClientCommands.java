@@ -62,7 +62,7 @@ final class ClientCommands {
 
         @Override
         protected int run(Session session) {
-            Database database = database(session);
+            Database database = Database.findSource(session, nameOrId);
             String envId = envId(session);
             Map<String, Object> body =
                     variable == null ? Map.of("replace", replace) : Map.of("replace", replace, "variable", variable);
@@ -89,7 +89,7 @@ final class ClientCommands {
     static final class Detach extends DatabaseCommand {
         @Override
         protected int run(Session session) {
-            Database database = database(session);
+            Database database = Database.findSource(session, nameOrId);
             String path = database.path(session) + "/attachments/" + envId(session);
             Confirm.byTyping(
                     session,

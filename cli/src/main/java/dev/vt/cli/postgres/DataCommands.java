@@ -77,7 +77,7 @@ final class DataCommands {
             if (scrub != null) {
                 body.put("scrub_sql", InputFiles.text(session, scrub));
             }
-            Database source = database(session);
+            Database source = Database.findSource(session, nameOrId);
             if (session.globals().project != null || hasLostItsProject(session, source)) {
                 String projectId = session.target().project().as(Project.class).id();
                 // Older servers do not know the field.

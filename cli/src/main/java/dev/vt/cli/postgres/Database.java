@@ -72,6 +72,12 @@ record Database(
         return DescribeCommand.find(session, PostgresCli.DATABASE, nameOrId).as(Database.class);
     }
 
+    /** For a command whose target flags name a destination. */
+    static Database findSource(Session session, String nameOrId) {
+        return DescribeCommand.findSource(session, PostgresCli.DATABASE, nameOrId)
+                .as(Database.class);
+    }
+
     static Database of(Doc response) {
         return response.at("resource").as(Database.class);
     }

@@ -11,17 +11,20 @@ import java.util.List;
 /** Registers {@code vt postgres}. */
 public final class PostgresCli implements ResourceProvider {
     static final ResourceType DATABASE = ResourceType.inOrg(
-            "database",
-            new Column("ID", item -> item.as(Database.class).idIfDeleted(), true),
-            Column.of("NAME", "name"),
-            Column.of("STATUS", "status"),
-            Column.of("VERSION", "version"),
-            Column.optional("REGION", "region"),
-            Column.of("STANDBY", "standby.status"),
-            Column.size("MEMORY", "memory_bytes"),
-            Column.size("DISK", "disk_bytes"),
-            new Column("FREE", item -> item.as(Database.class).free()),
-            new Column("RESTORABLE", item -> item.as(Database.class).backup().window()));
+                    "database",
+                    new Column("ID", item -> item.as(Database.class).idIfDeleted(), true),
+                    Column.of("NAME", "name"),
+                    Column.of("STATUS", "status"),
+                    Column.of("VERSION", "version"),
+                    Column.optional("REGION", "region"),
+                    Column.of("STANDBY", "standby.status"),
+                    Column.size("MEMORY", "memory_bytes"),
+                    Column.size("DISK", "disk_bytes"),
+                    new Column("FREE", item -> item.as(Database.class).free()),
+                    new Column(
+                            "RESTORABLE",
+                            item -> item.as(Database.class).backup().window()))
+            .ownedBy("project");
 
     @Override
     public List<ResourceType> resourceTypes() {

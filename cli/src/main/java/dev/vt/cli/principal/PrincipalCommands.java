@@ -55,6 +55,8 @@ final class PrincipalCommands {
                 body.put(
                         "resource",
                         resource != null ? resource : session.target().appId());
+            } else if (globals.project != null || globals.app != null || globals.env != null) {
+                throw usage("--project, --app and --env do not limit a service principal; use --resource ID");
             }
             if (noSecret) {
                 body.put("without_secret", true);

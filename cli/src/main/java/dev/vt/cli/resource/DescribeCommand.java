@@ -90,8 +90,24 @@ public final class DescribeCommand extends VtCommand {
         return name.equals(text) || !Target.isId(text) ? name : text + " (" + name + ")";
     }
 
-    /** Finds a resource by ID, or by name within the target. */
+    /** Finds a resource by ID, or by name within the target. It must belong to what the target flags name. */
     public static Doc find(Session session, ResourceType type, String nameOrId) {
+        Doc item = findSource(session, type, nameOrId);
+        session.target().requireOwner(type.words() + " " + nameOrId, ResourceType.owner(item), type.parents());
+        return item;
+    }
+
+    /** Checks an ID against the target flags, for a command that does not otherwise read the resource. */
+    public static void requireInTarget(Session session, ResourceType type, String id) {
+        if (session.target().unusedFlags().stream().anyMatch(type.parents()::contains)) {
+            OwnAccess.ifVisible(() -> findSource(session, type, id))
+                    .ifPresent(item -> session.target()
+                            .requireOwner(type.words() + " " + id, ResourceType.owner(item), type.parents()));
+        }
+    }
+
+    /** Like {@link #find}, for a command whose target flags name a destination. */
+    public static Doc findSource(Session session, ResourceType type, String nameOrId) {
         if (Target.isId(nameOrId) && !type.listOnly()) {
             return session.api()
                     .get(

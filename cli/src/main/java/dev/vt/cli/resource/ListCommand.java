@@ -1,11 +1,13 @@
 package dev.vt.cli.resource;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.core.Target;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Table;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,8 +31,8 @@ public class ListCommand extends VtCommand {
         }
 
         @Override
-        boolean wants(Doc item) {
-            return statuses.isEmpty() || statuses.contains(item.str("status"));
+        protected Predicate<Doc> filter(Session session) {
+            return item -> statuses.isEmpty() || statuses.contains(item.str("status"));
         }
     }
 
@@ -39,8 +41,21 @@ public class ListCommand extends VtCommand {
         return type.collection().apply(session.target());
     }
 
-    boolean wants(Doc item) {
-        return true;
+    /** Returns the filter of the command's own flags. */
+    protected Predicate<Doc> filter(Session session) {
+        return _ -> true;
+    }
+
+    /** Returns the filter of the target flags that did not already select the collection. */
+    private Predicate<Doc> inTarget(Target target) {
+        Predicate<Doc> wanted = _ -> true;
+        for (String field : target.unusedFlags()) {
+            if (type.parents().contains(field)) {
+                String id = target.filter(field);
+                wanted = wanted.and(item -> ResourceType.owner(item).id(field).equals(id));
+            }
+        }
+        return wanted;
     }
 
     @Override
@@ -51,7 +66,8 @@ public class ListCommand extends VtCommand {
     @Override
     protected final int run(Session session) {
         List<Doc> items = session.api().list(collection(session), "listing " + type.plural()).stream()
-                .filter(this::wants)
+                .filter(filter(session))
+                .filter(inTarget(session.target()))
                 .sorted(type.order())
                 .toList();
         session.printList(type.schemaName(), items, () -> {

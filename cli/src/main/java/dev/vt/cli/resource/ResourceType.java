@@ -1,6 +1,7 @@
 package dev.vt.cli.resource;
 
 import dev.vt.cli.core.Names;
+import dev.vt.cli.core.Owner;
 import dev.vt.cli.core.Target;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Text;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param names returns the names that identify a resource in a list; null if the server looks resources up by name
  * @param order the sort order of {@code list}
  * @param listOnly whether the resources exist only in the list, without a path and events of their own
+ * @param parents the fields of the target to which a resource belongs; their flags filter lists and lookups
  */
 public record ResourceType(
         String singular,
@@ -29,7 +31,8 @@ public record ResourceType(
         List<Column> columns,
         @Nullable Function<Doc, List<String>> names,
         Comparator<Doc> order,
-        boolean listOnly) {
+        boolean listOnly,
+        List<String> parents) {
 
     private static final Comparator<Doc> BY_ID = Comparator.comparing(item -> item.str("id"));
 
@@ -77,7 +80,8 @@ public record ResourceType(
 
     /** Declares a type whose resources belong to the whole cluster. */
     public static ResourceType inCluster(String singular, String path, Column... columns) {
-        return new ResourceType(singular, target -> path, target -> path, List.of(columns), null, BY_ID, false);
+        return new ResourceType(
+                singular, target -> path, target -> path, List.of(columns), null, BY_ID, false, List.of());
     }
 
     /** Declares a type whose resources belong to the target's org. */
@@ -88,12 +92,15 @@ public record ResourceType(
     /** Declares a type whose resources belong to the target's app. */
     public static ResourceType inApp(String singular, Column... columns) {
         return below(
-                singular, target -> target.orgPath() + "/apps/" + target.app().str("id"), columns);
+                        singular,
+                        target -> target.orgPath() + "/apps/" + target.app().str("id"),
+                        columns)
+                .ownedBy("project", "app");
     }
 
     /** Declares a type whose resources belong to the target's environment. */
     public static ResourceType inEnv(String singular, Column... columns) {
-        return below(singular, Target::envPath, columns);
+        return below(singular, Target::envPath, columns).ownedBy("project", "app", "env");
     }
 
     private static ResourceType below(String singular, Function<Target, String> parent, Column... columns) {
@@ -104,12 +111,13 @@ public record ResourceType(
                 List.of(columns),
                 null,
                 BY_ID,
-                false);
+                false,
+                List.of());
     }
 
     /** For resources without a {@code name} field: the CLI finds one by searching the list for these names. */
     public ResourceType namedBy(Function<Doc, List<String>> namesOf) {
-        return new ResourceType(singular, collection, itemBase, columns, namesOf, order, listOnly);
+        return new ResourceType(singular, collection, itemBase, columns, namesOf, order, listOnly, parents);
     }
 
     /** For resources that are identified only by their ID. */
@@ -121,12 +129,25 @@ public record ResourceType(
     public ResourceType sortedBy(String member) {
         Comparator<Doc> byMember = Comparator.comparing(item -> item.str(member));
         return new ResourceType(
-                singular, collection, itemBase, columns, names, byMember.thenComparing(BY_ID), listOnly);
+                singular, collection, itemBase, columns, names, byMember.thenComparing(BY_ID), listOnly, parents);
     }
 
     public ResourceType asListOnly() {
-        return new ResourceType(singular, collection, itemBase, columns, names, order, true);
+        return new ResourceType(singular, collection, itemBase, columns, names, order, true, parents);
     }
+
+    /** Declares the {@link #parents}. The API must return their IDs, such as {@code project_id}. */
+    public ResourceType ownedBy(String... fields) {
+        return new ResourceType(singular, collection, itemBase, columns, names, order, listOnly, List.of(fields));
+    }
+
+    /** Returns the parents of a resource. An attached volume is where its attachment is. */
+    static Owner owner(Doc item) {
+        Owner attachment = item.as(Attached.class).attachment();
+        return attachment == null ? item.as(Owner.class) : attachment;
+    }
+
+    private record Attached(@Nullable Owner attachment) {}
 
     public String plural() {
         return Names.plural(singular);

@@ -2,7 +2,6 @@ package dev.vt.cli.running;
 
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
-import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
 import dev.vt.cli.output.Table;
@@ -28,8 +27,7 @@ final class RunningCommand extends VtCommand {
 
     @Override
     protected int run(Session session) {
-        String path = ApiClient.path(
-                "/v1/running-operations", "org_id", session.target().orgIdIfGiven());
+        String path = session.target().filtered("/v1/running-operations");
         Doc body = session.api().get(path, "listing running operations");
         Response response = body.as(Response.class);
         if (session.globals().isJson()) {

@@ -7,6 +7,7 @@ import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
 import dev.vt.cli.output.Receipt;
+import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.kernel.Ids;
 import java.time.Instant;
 import java.util.List;
@@ -94,6 +95,7 @@ final class TaskCommands {
 
         @Override
         protected int run(Session session) {
+            DescribeCommand.requireInTarget(session, TaskCli.TASK, requireId(id));
             return new TaskOutput(session, requireId(id), session.out(), globals.isJson())
                     .copy(follow, Instant.MAX)
                     .map(result -> {
@@ -112,6 +114,7 @@ final class TaskCommands {
 
         @Override
         protected int run(Session session) {
+            DescribeCommand.requireInTarget(session, TaskCli.TASK, requireId(id));
             String path = session.target().orgPath() + "/tasks/" + requireId(id) + "/cancel";
             Doc response = session.change("POST", path, Map.of(), "cancelling task " + id);
             String status = response.str("resource.status");

@@ -15,20 +15,21 @@ import java.util.List;
 /** Registers the commands for volumes, snapshots, backups, restores and moves. */
 public final class VolumeCli implements ResourceProvider {
     public static final ResourceType VOLUME = ResourceType.inOrg(
-            "volume",
-            Column.of("ID", "id"),
-            Column.of("NAME", "name"),
-            Column.size("SIZE", "size_bytes"),
-            Column.of("STATUS", "status"),
-            Column.of("REASON", "reason_code"),
-            Column.of("NODE", "home_node_id"),
-            Column.optional("REGION", "region"),
-            new Column(
-                    "ATTACHED",
-                    doc -> doc.str("attachment.id").isEmpty()
-                            ? ""
-                            : doc.str("attachment.process_type") + ":" + doc.str("attachment.mount_path")),
-            Column.of("BACKUP", "backup_enabled"));
+                    "volume",
+                    Column.of("ID", "id"),
+                    Column.of("NAME", "name"),
+                    Column.size("SIZE", "size_bytes"),
+                    Column.of("STATUS", "status"),
+                    Column.of("REASON", "reason_code"),
+                    Column.of("NODE", "home_node_id"),
+                    Column.optional("REGION", "region"),
+                    new Column(
+                            "ATTACHED",
+                            doc -> doc.str("attachment.id").isEmpty()
+                                    ? ""
+                                    : doc.str("attachment.process_type") + ":" + doc.str("attachment.mount_path")),
+                    Column.of("BACKUP", "backup_enabled"))
+            .ownedBy("project", "app", "env");
 
     public static final ResourceType SNAPSHOT = ResourceType.inOrg(
                     "snapshot",

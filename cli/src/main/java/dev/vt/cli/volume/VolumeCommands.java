@@ -261,7 +261,7 @@ public final class VolumeCommands {
         @Override
         protected int run(Session session) {
             String env = session.target().envPath();
-            Doc volume = find(session, id);
+            Doc volume = DescribeCommand.findSource(session, VolumeCli.VOLUME, id);
             Doc response = session.change(
                     "POST",
                     env + "/attachments",
@@ -340,7 +340,7 @@ public final class VolumeCommands {
         @Override
         protected int run(Session session) {
             String attachment = attachment(session, id);
-            Doc with = find(session, other);
+            Doc with = DescribeCommand.findSource(session, VolumeCli.VOLUME, other);
             Doc response = session.change(
                     "POST",
                     session.target().orgPath() + "/attachments/" + attachment + "/replace",

@@ -38,6 +38,15 @@ record LogFilter(
     private static final int MAX_TAIL = 10_000;
 
     static LogFilter of(Call call) {
+        return of(call, DEFAULT_TAIL);
+    }
+
+    /** A stream has no pages, so its {@code limit} is the default of {@code tail_lines}. */
+    static LogFilter ofStream(Call call) {
+        return of(call, call.number("limit", DEFAULT_TAIL, 1, MAX_TAIL));
+    }
+
+    private static LogFilter of(Call call, long defaultTail) {
         Checks checks = new Checks();
         String stream = call.parameter("stream").orElse(null);
         if (stream != null) {
@@ -51,7 +60,7 @@ record LogFilter(
                 stream,
                 time(call, "since"),
                 time(call, "until"),
-                (int) call.number("tail_lines", DEFAULT_TAIL, 1, MAX_TAIL),
+                (int) call.number("tail_lines", defaultTail, 1, MAX_TAIL),
                 call.parameter("contains").orElse(null));
     }
 

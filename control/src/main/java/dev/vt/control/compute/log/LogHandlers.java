@@ -197,7 +197,7 @@ final class LogHandlers {
     }
 
     private Reply stream(Call call, Source source, String owner) {
-        LogFilter filter = LogFilter.of(call);
+        LogFilter filter = LogFilter.ofStream(call);
         LogCursor cursor = cursor(call, filter, source.id());
         if (!queries.hasCapacity()) {
             throw new ProblemException(

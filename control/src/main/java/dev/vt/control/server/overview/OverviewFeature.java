@@ -12,6 +12,7 @@ import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.auth.ResourceDirectory;
+import dev.vt.eventlog.Owner;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -67,7 +68,7 @@ public final class OverviewFeature implements Feature {
                         path,
                         Access.anyToken(),
                         call -> Reply.ok(RecordJson.write(read.apply(reader(call)))))
-                .withParameters(Set.of(ORG_ID))
+                .withParameters(Set.of(ORG_ID, "project_id", "app_id", "env_id"))
                 .withSignature(new Signature(summary, Signature.Kind.GET, null, response));
     }
 
@@ -76,7 +77,12 @@ public final class OverviewFeature implements Feature {
         if (orgId != null && !call.caller().belongsTo(orgId)) {
             throw Refusals.notFound();
         }
+        Owner filter = new Owner(
+                orgId,
+                call.parameter("project_id").orElse(null),
+                call.parameter("app_id").orElse(null),
+                call.parameter("env_id").orElse(null));
         return new SourceReader(
-                sources, new Visibility(call.caller(), orgId, directory::locate), new Targets(state, apps)::of);
+                sources, new Visibility(call.caller(), filter, directory::locate), new Targets(state, apps)::of);
     }
 }

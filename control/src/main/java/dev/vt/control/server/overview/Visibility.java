@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which sources and items a caller sees: those whose underlying resources the caller may read. Pure.
  *
- * @param orgId limits the resources of orgs to this one; null for all orgs of the caller
+ * @param filter limits the resources of orgs; a project, app or environment also excludes those of the cluster
  * @param locations returns the location of a resource from its owner and its id
  */
-record Visibility(Caller caller, @Nullable String orgId, BiFunction<Owner, @Nullable String, Location> locations) {
+record Visibility(Caller caller, Owner filter, BiFunction<Owner, @Nullable String, Location> locations) {
     /** Returns whether the caller may see any item of a source. */
     boolean mayRead(Access access) {
         return switch (access) {
-            case Access.Operator(String scope) -> caller.mayOperate(scope);
+            case Access.Operator(String scope) -> isInSelectedPart(Owner.NONE) && caller.mayOperate(scope);
             case Access.InOrg(String scope) ->
                 caller.orgScopes().keySet().stream()
                         .anyMatch(org ->
@@ -32,10 +32,21 @@ record Visibility(Caller caller, @Nullable String orgId, BiFunction<Owner, @Null
             return mayRead(access);
         }
         return isSelected(owner.orgId())
+                && isInSelectedPart(owner)
                 && caller.may(scope, caller.grants().isEmpty() ? Location.of(owner) : locations.apply(owner, id));
     }
 
     private boolean isSelected(@Nullable String org) {
-        return orgId == null || orgId.equals(org);
+        return matches(filter.orgId(), org);
+    }
+
+    private boolean isInSelectedPart(Owner owner) {
+        return matches(filter.projectId(), owner.projectId())
+                && matches(filter.appId(), owner.appId())
+                && matches(filter.envId(), owner.envId());
+    }
+
+    private static boolean matches(@Nullable String wanted, @Nullable String id) {
+        return wanted == null || wanted.equals(id);
     }
 }

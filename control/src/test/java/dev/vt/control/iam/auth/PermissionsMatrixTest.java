@@ -213,6 +213,21 @@ class PermissionsMatrixTest {
         matrix.checkIdFields();
     }
 
+    @Test
+    void noQueryParameterIsIgnored() throws IOException {
+        QueryMatrix matrix = new QueryMatrix(server, ids(Shop.on(server)));
+
+        assertThat(matrix.ignored())
+                .containsExactlyInAnyOrder(
+                        // It adds the releases of a preview to those that all environments share.
+                        "releases.list env_id",
+                        // Nodes apply it, and the only item reports that the node is unreachable.
+                        "logs.list contains",
+                        // A site that was never checked may have any plugin or theme.
+                        "site_versions.list plugin",
+                        "site_versions.list theme");
+    }
+
     static String outcome(TestReply reply) {
         return reply.code().equals("unknown_field") ? ALLOWED : reply.code();
     }

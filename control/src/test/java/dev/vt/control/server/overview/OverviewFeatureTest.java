@@ -70,6 +70,13 @@ class OverviewFeatureTest {
         assertThat(awaitItem(PROBLEMS, "code", "site_job_failed").path("detail").asText())
                 .isEqualTo("the disk is full");
 
+        assertThat(server.operator()
+                        .get(PROBLEMS + "?env_id=" + shop.envId())
+                        .json()
+                        .findValuesAsText("code"))
+                .contains("deploy_failed")
+                .doesNotContain("vm_not_scheduled", "doctor_nodes", "site_job_failed");
+
         TestClient member =
                 People.member(server, "reader@example.com", "readonly").token(List.of("envs:read"), null);
         assertThat(member.get(PROBLEMS).json().findValuesAsText("code"))

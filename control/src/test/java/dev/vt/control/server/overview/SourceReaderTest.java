@@ -62,7 +62,7 @@ class SourceReaderTest {
     private static ProblemList read(List<OverviewSource> sources, Caller caller) {
         return new SourceReader(
                         sources,
-                        new Visibility(caller, null, (owner, _) -> Location.of(owner)),
+                        new Visibility(caller, Owner.NONE, (owner, _) -> Location.of(owner)),
                         subject ->
                                 Optional.of(new Target(subject.kind(), null, subject.name(), null, null, null, null)))
                 .problems();
