@@ -134,6 +134,8 @@ class DeletionFeatureTest {
     void aProjectIsDeletedWithItsDatabasesUnlessAnotherProjectUsesThem() {
         // Without a node, the database would fail and could not be attached.
         try (TestNode node = TestNode.on(server, "database-host")) {
+            // It answers no exec request, so the instance must not become ready.
+            node.startsInstancesAs("booting");
             await(
                     "an active node",
                     () -> server.operator()
