@@ -1,6 +1,7 @@
 package dev.vt.control.compute.task;
 
 import static dev.vt.control.compute.task.TaskFixture.command;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -173,11 +174,10 @@ class TaskRunTest {
         assertThat(f.shop.deploy(release).json().toString()).contains("secrets_missing", "vt secrets set KEY --env");
 
         String secrets = f.shop.env() + "/secrets";
-        f.shop.client()
-                .patch(
-                        secrets,
-                        Json.object()
-                                .set("set", Json.object().put("KEY", "hunter2").put("OTHER", "a")));
+        ObjectNode body = Json.object();
+        body.withObject("/set/KEY").put("base64", "hunter2".getBytes(UTF_8));
+        body.withObject("/set/OTHER").put("base64", "a".getBytes(UTF_8));
+        assertThat(f.shop.client().patch(secrets, body).status()).isEqualTo(200);
         f.untilDeploy(f.shop.deploy(release).id(), "succeeded");
         WorkloadSpec workload = f.node.workload(
                 f.instanceOf(f.run(command().put("process_type", "report")).id()));
