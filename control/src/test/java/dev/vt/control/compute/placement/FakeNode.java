@@ -3,6 +3,7 @@ package dev.vt.control.compute.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.Inventory;
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec;
@@ -55,7 +56,7 @@ public final class FakeNode {
     }
 
     /** Enrolled, confirmed and online. */
-    public static FakeNode join(TestServer server, int ordinal, long memoryMib) {
+    public static FakeNode join(TestServer server, int ordinal, long memoryMib, Inventory.Pool... pools) {
         SystemMutations system = server.control().system();
         String[] id = new String[1];
         ObjectNode inventory = Json.object()
@@ -73,6 +74,9 @@ public final class FakeNode {
                 .putArray("capabilities")
                 .add(RunOnce.CAPABILITY)
                 .add(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY);
+        for (Inventory.Pool pool : pools) {
+            inventory.withArrayProperty("pools").add(Json.toTree(pool));
+        }
         applied(system.asSystem("test", draft -> {
             id[0] = draft.newId("node");
             ObjectNode payload = Json.object().put("name", "node-" + ordinal).put("token_id", draft.newId("etk"));

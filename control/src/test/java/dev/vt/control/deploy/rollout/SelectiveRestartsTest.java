@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.Inventory;
 import dev.vt.control.cluster.membership.FeatureLevels;
 import dev.vt.control.compute.placement.FakeNode;
 import dev.vt.control.compute.workload.EffectiveProcess;
@@ -93,7 +94,7 @@ class SelectiveRestartsTest {
         });
         assertThat(deploy(STACK.replace("=DB_PASSWORD", ""))).containsExactly("db: secrets.only" + REPLACES, WEB_RUNS);
 
-        FakeNode.join(server, 1, 4096);
+        FakeNode.join(server, 1, 4096, new Inventory.Pool("default", "dir", "reflink", 100L << 30, null, null));
         deploy(STACK);
         assertThat(
                         deploy(
