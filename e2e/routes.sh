@@ -112,7 +112,11 @@ step_socket_io() {
   cp samples/chat/vt.toml "$home/chat.toml"
   deploy 0 chat
   expect_within 60 prints '^2$' running_instances
-  local transport
+  local edge transport
+  # The deploy replaces no instance, so it can end before the edges have the new route.
+  for edge in "${edges[@]}"; do
+    expect_within 30 prints 'vt_instance_[0-9a-f]+=' fetch --include --connect-to "::192.0.2.$edge:" "https://$chat/"
+  done
   for transport in '' polling websocket; do
     expect_exit 0 socket_io $transport
     say "   sticky, ${transport:-polling with upgrade}: $(cat "$work/out")"

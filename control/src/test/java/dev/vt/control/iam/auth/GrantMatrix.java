@@ -188,7 +188,7 @@ final class GrantMatrix {
         assertThat(checked).contains("secrets.copy", "site_envs.restore", "attachments.replace");
     }
 
-    /** Omits {@code upload_ids}, which are hashes. */
+    /** Omits {@code upload_ids}, which are hashes, and {@code confirmed_ids}, which are only compared with a plan. */
     static Stream<String> idFields(JsonNode api, JsonNode schema, String prefix) {
         if (schema.has("$ref")) {
             return idFields(api, api.at(schema.path("$ref").asText().substring(1)), prefix);
@@ -198,7 +198,7 @@ final class GrantMatrix {
         }
         return schema.path("properties")
                 .propertyStream()
-                .filter(field -> !field.getKey().equals("upload_ids"))
+                .filter(field -> !Set.of("upload_ids", "confirmed_ids").contains(field.getKey()))
                 .flatMap(field -> field.getKey().matches(".*_ids?")
                         ? Stream.of(prefix + field.getKey())
                         : idFields(api, field.getValue(), prefix + field.getKey() + "."));
