@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # A standalone VM in production mode: it joins a LAN, is served by routes, shows its usage, and migrates with its snapshots.
+# It stays reachable after its host reloads the firewall and the edge restarts.
 # Host 1 has the server, the client and the LAN's DHCP server; hosts 2 and 3 are nodes, and host 2 is also the edge.
 # Needs root and a built program (./dev build).
 # e2e/vm-access.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
@@ -14,11 +15,13 @@ hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-access}
 hosts_count=3
 nodes=(2 3)
 edges=(2)
+agent_flags=(--metrics-listen 127.0.0.1:9101)
 nodes_begin vm-access
+edge_flags=(--pid-file "$home/serving-edge")
 export VT_ORG=dev VT_PROJECT=it VT_APP=machines VT_ENV=prod
 image=$registry/dev/lan:1
 
-all_steps() { printf '%s\n' up lan routes usage failure console live drain delete; }
+all_steps() { printf '%s\n' up lan routes usage failure console live firewall edge drain delete; }
 
 vm() { operator vms describe web --events 0 --json | jq -er ".item.$1"; }
 node_id() { operator nodes list --json | jq -er ".items[] | select(.name == \"node-$1\") | .id"; }
@@ -179,6 +182,52 @@ step_live() {
   expect_revert first
   expect_within 60 on_lan
   expect_within 60 on_routes
+}
+
+# repairs NODE: the parts of its network that the agent has restored.
+repairs() { on "$1" curl -sf --max-time 10 http://127.0.0.1:9101/metrics | sed -nE 's/^vt_agent_network_repairs_total.part="(.*)". [1-9].*/\1/p' | xargs; }
+has_repaired() { [ "$(repairs "$1")" = "$2" ]; }
+doctor_reports() { operator doctor --problems >"$work/doctor" 2>&1 || true; grep -A1 "$1" "$work/doctor" >&2; }
+
+# After the migration the VM is on node 3, where its LAN frames pass through rules of the netdev table.
+step_firewall() {
+  local pids began n=3
+  [ "$(vm node_id)" = "$(node_id 3)" ] || n=2
+  pids=$(vm_pids $n)
+  expect_equal "$(repairs 2)$(repairs 3)" "" "the repairs on hosts that only vt has changed"
+  began=$SECONDS
+  on $n nft flush ruleset
+  expect_within 60 has_repaired $n 'anti_spoofing packet_filter'
+  say "   both tables were back after $((SECONDS - began)) s"
+  expect_within 30 on_lan
+  on $n sh -ec 'sysctl -qw net.ipv6.conf.all.forwarding=0; ip -6 route flush proto boot'
+  expect_within 60 has_repaired $n 'anti_spoofing guest_links packet_filter routing'
+  expect_within 60 on_routes
+  expect_within 60 slowly doctor_reports "node-$n reports network_repaired"
+
+  stop_role TERM agent-$n
+  on $n nft flush ruleset
+  start_agent $n
+  expect_within 180 has_repaired $n anti_spoofing
+  expect_within 30 on_lan
+  expect_within 120 slowly online 2
+  expect_equal "$(vm_pids $n)" "$pids" "the VM's processes"
+}
+
+# As systemctl restart does it, with the default drain time and one idle connection.
+step_edge() {
+  local began
+  expect_within 60 on_routes
+  ip netns exec "$(host 1)" bash -c 'exec 3<>/dev/tcp/fd99::2/7000 && echo open && exec sleep 120' >"$work/idle" &
+  echo $! >"$home/idle.pid"
+  expect_within 30 grep -q open "$work/idle"
+  began=$SECONDS
+  stop_role TERM edge-2
+  say "   the edge exited after $((SECONDS - began)) s"
+  expect_text "$home/edge-2.log" 'edge drained reset=[1-9][0-9]* successor=false limit_s=5'
+  stop_role TERM idle
+  start_edge 2
+  expect_within 120 on_routes
 }
 
 step_drain() {

@@ -15,7 +15,6 @@ import dev.vt.overlay.filter.FilterScope;
 import dev.vt.overlay.filter.IptablesExemption;
 import dev.vt.overlay.filter.PacketFilter;
 import dev.vt.overlay.filter.TapGuard;
-import dev.vt.overlay.filter.Traffic;
 import dev.vt.overlay.host.HostSetting;
 import dev.vt.overlay.host.HostState;
 import dev.vt.overlay.lan.HostLinks;
@@ -41,7 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -73,6 +71,7 @@ public final class HostNetwork implements AutoCloseable {
     private final Segments segments;
     private final GuestLinks guests;
     private final NetworkRepairs repairs;
+    private final NetworkReadings readings;
     private final NodeDns dns = new NodeDns(this::alias);
     private final ReentrantLock lock = new ReentrantLock(true);
     private final Condition closing = lock.newCondition();
@@ -82,9 +81,6 @@ public final class HostNetwork implements AutoCloseable {
     private Optional<String> nodeAddress = Optional.empty();
     private @Nullable Uplink uplink;
     private volatile boolean isolated;
-    private volatile Map<String, Long> drops = Map.of();
-    private volatile Map<String, Traffic> traffic = Map.of();
-    private volatile List<String> addresses = List.of();
     private volatile @Nullable HostLinks links;
     private boolean closed;
 
@@ -108,6 +104,7 @@ public final class HostNetwork implements AutoCloseable {
         this.guard = new TapGuard(NetworkNamespace.OWN, scope);
         this.guests = new GuestLinks(nodeId, guard, this::isIsolated);
         this.repairs = new NetworkRepairs(conditions, Clock.systemUTC());
+        this.readings = new NetworkReadings(filter, guard);
         this.firewall = new FirewallCoexistence(nodeId, conditions);
         this.keys = keys;
         this.translator = translator(nodeId, runDir);
@@ -310,7 +307,7 @@ public final class HostNetwork implements AutoCloseable {
             readLinks();
             detectUplink(network);
             enforce(network, revision);
-            count(network);
+            readings.read(network);
         });
     }
 
@@ -405,35 +402,6 @@ public final class HostNetwork implements AutoCloseable {
         }
     }
 
-    /** Reads the drop and traffic counters and the guest routes for the next heartbeats. */
-    private void count(NodeNetwork network) {
-        try {
-            Map<String, Long> counted = new TreeMap<>(filter.drops());
-            counted.put("spoofed", guard.spoofed());
-            drops = counted;
-            traffic = filter.traffic();
-            addresses = guestAddresses(network);
-        } catch (CommandException e) {
-            log.warn("drop counters and routes could not be read", e);
-        }
-    }
-
-    /**
-     * Returns the instance addresses that have a host route, regardless of who added it. Servers compare them with
-     * their allocations to find stray addresses.
-     */
-    private static List<String> guestAddresses(NodeNetwork network) {
-        Subnet subnet = Subnet.parse(network.subnet());
-        return Json.parse(NetworkNamespace.OWN.run("ip", "-6", "-j", "route", "show"))
-                .valueStream()
-                .map(route -> route.path("dst").asText())
-                .filter(to -> to.indexOf(':') >= 0 && to.indexOf('/') < 0)
-                .filter(to -> subnet.isInstance(Ipv6Prefix.parse(to)))
-                .map(to -> Ipv6Prefix.parse(to).address())
-                .sorted()
-                .toList();
-    }
-
     /** Returns the overlay status for the heartbeat, or empty if the node is not in the mesh. */
     public Optional<ObjectNode> observed() {
         return mesh.map(own -> {
@@ -441,9 +409,7 @@ public final class HostNetwork implements AutoCloseable {
             out.put("device", own.kind()).put("repairs", own.repairs()).put("errors", own.errors());
             own.problem().ifPresent(problem -> out.put("problem", problem));
             keys.flatMap(OverlayKeys::next).ifPresent(next -> out.put("next_key", next.toString()));
-            out.set("drops", Json.toTree(drops));
-            out.set("traffic", Json.toTree(traffic));
-            out.set("addresses", Json.toTree(addresses));
+            readings.addTo(out);
             ArrayNode peers = out.putArray("peers");
             for (PeerView view : own.views()) {
                 peers.add(Json.toTree(view));

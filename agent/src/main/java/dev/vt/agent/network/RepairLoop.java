@@ -7,10 +7,11 @@ import java.time.Duration;
 final class RepairLoop {
     private static final Duration PERIOD = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofSeconds(1);
-    /** Limits inspections to a twentieth of the time on a host whose network changes constantly. */
-    private static final int PAUSE_FACTOR = 20;
-
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+    /** On a host whose network changes constantly, each inspection is paid for by a pause of this many times its duration. */
+    private static final int PAUSE_FACTOR = 20;
+    /** The pause that may be owed without being taken, so that a deploy does not delay the next repair. */
+    private static final Duration BURST = Duration.ofMinutes(2);
 
     private RepairLoop() {}
 
@@ -18,6 +19,7 @@ final class RepairLoop {
     static void run(HostNetwork network, SleepNetwork sleeping) throws InterruptedException {
         try (HostChanges changes = new HostChanges()) {
             long refreshed = System.nanoTime();
+            long owed = 0;
             while (true) {
                 long started = System.nanoTime();
                 boolean changed = changes.take();
@@ -26,12 +28,18 @@ final class RepairLoop {
                 if (changed || adopted || due) {
                     network.repair(sleeping);
                 }
-                long pause = changed ? (System.nanoTime() - started) * PAUSE_FACTOR : 0;
+                if (changed) {
+                    owed = Math.min(
+                            owed + (System.nanoTime() - started) * PAUSE_FACTOR,
+                            BURST.plus(MAX_PAUSE).toNanos());
+                }
                 if (due) {
                     network.refresh();
                     refreshed = started;
                 }
-                Thread.sleep(Duration.ofNanos(Math.clamp(pause, POLL.toNanos(), MAX_PAUSE.toNanos())));
+                long pause = Math.max(POLL.toNanos(), owed - BURST.toNanos());
+                Thread.sleep(Duration.ofNanos(pause));
+                owed = Math.max(0, owed - pause);
             }
         }
     }
