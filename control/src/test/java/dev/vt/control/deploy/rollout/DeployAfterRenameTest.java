@@ -84,6 +84,27 @@ class DeployAfterRenameTest {
     }
 
     @Test
+    void aRollbackNeedsOnlyTheSecretsOfTheOverridesThatItReturnsTo() {
+        String manifest = """
+                schema_version = "v1"
+                [processes.worker]
+                substitute_secrets = true
+                resources.memory = "256Mi"
+                scaling = { min = 0, max = 1 }
+                [env.vars]
+                TIER = "${secret:TIER}"
+                [environments.prod.env.vars]
+                TIER = "paid"
+                """;
+        awaitSuccess(shop.deployed("one", manifest));
+        rename(shop.env(), "live");
+        String second = shop.deployed("two", manifest.replace(".prod.", ".live."));
+        awaitSuccess(second);
+
+        assertThat(shop.client().post(shop.org() + "/deploys/" + second + "/rollbacks", Json.object()).code()).isEmpty();
+    }
+
+    @Test
     void thePlanWarnsOfOverridesForAFormerName() {
         rename(shop.env(), "live");
 
