@@ -53,6 +53,7 @@ final class ManagedResources {
             network_policies.delete previews.delete scale.set secrets.confirm_none secrets.copy secrets.import
             secrets.rollback secrets.rotate secrets.set volumes.delete""");
 
+    private final StateReader state;
     private final Owners owners;
     private final Envs envs;
     private final Databases databases;
@@ -62,7 +63,7 @@ final class ManagedResources {
     private final Routes routes;
 
     ManagedResources(ClusterDomain cluster, Volumes volumes, Routes routes) {
-        StateReader state = cluster.context.state();
+        this.state = cluster.context.state();
         this.owners = new Owners(state);
         this.envs = new Envs(state);
         this.databases = new Databases(state, cluster.keys, cluster.context.random());
@@ -102,7 +103,7 @@ final class ManagedResources {
         }
     }
 
-    /** Whether the call deletes something that the owner's manifest did not create. */
+    /** Whether the call deletes something that the owner's manifest did not create, or that a user has undeleted. */
     private boolean removesAddition(Call call, String id) {
         return switch (call.endpoint().operation()) {
             case "routes.delete" ->
@@ -115,8 +116,9 @@ final class ManagedResources {
                         .isPresent();
             case "volumes.delete" ->
                 volumes.find(id)
-                        .filter(volume ->
-                                volume.row().deleted() || volume.definition().manifestName() == null)
+                        .filter(volume -> volume.row().deleted()
+                                || volume.definition().manifestName() == null
+                                || state.read(handle -> Volumes.isRecovered(handle, id)))
                         .isPresent();
             default -> false;
         };

@@ -94,6 +94,40 @@ class DatabaseApiTest {
     }
 
     @Test
+    void theUrlStillBelongsToTheAttachmentAfterTheOrgIsRenamed() {
+        Shop shop = Shop.on(server);
+        String attachment = attachment(shop, create(shop, "main").id());
+        shop.client().put(attachment, Json.object());
+        assertThat(shop.client()
+                        .patch(shop.org(), Json.object().put("name", "renamed"))
+                        .code())
+                .isEmpty();
+
+        assertThat(shop.client().delete(attachment).receiptStatus()).isEqualTo("applied");
+
+        assertThat(secrets(shop)).isEmpty();
+    }
+
+    @Test
+    void detachingIsRefusedWhileAProcessRefersToTheSecret() {
+        Shop shop = Shop.on(server);
+        String attachment = attachment(shop, create(shop, "main").id());
+        shop.client().put(attachment, Json.object());
+        shop.deployed("one", """
+                schema_version = "v1"
+                [processes.worker]
+                command = ["work", "${secret:DATABASE_URL}"]
+                substitute_secrets = true
+                resources.memory = "256Mi"
+                """);
+
+        assertThat(shop.client().delete(attachment).code()).isEqualTo("secrets_missing");
+
+        assertThat(secrets(shop)).containsExactly("DATABASE_URL");
+        assertThat(policies(shop)).hasSize(1);
+    }
+
+    @Test
     void theAppOfADatabaseCannotBeChangedDirectly() {
         Shop shop = Shop.on(server);
         TestClient client = shop.client();

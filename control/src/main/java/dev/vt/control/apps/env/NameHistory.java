@@ -32,11 +32,10 @@ public final class NameHistory {
         return envs.stream().collect(Collectors.toMap(Env::id, env -> replay(parts(env), namings)));
     }
 
-    /** Returns all names that an environment has had, starting with the current one. */
-    public static List<String> names(Handle handle, String envId) {
+    /** Returns all names that an org, app or environment has had, starting with the current one. */
+    public static List<String> names(Handle handle, String id) {
         return handle.select(
-                        "SELECT name FROM name_history WHERE id = ? GROUP BY name ORDER BY max(last_event_id) DESC",
-                        envId)
+                        "SELECT name FROM name_history WHERE id = ? GROUP BY name ORDER BY max(last_event_id) DESC", id)
                 .mapTo(String.class)
                 .list();
     }

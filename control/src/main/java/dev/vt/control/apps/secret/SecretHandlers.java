@@ -456,7 +456,6 @@ final class SecretHandlers {
 
     private void attempt(
             Draft draft, Call call, Env env, SecretBundle content, Function<String, SecretCommand> command) {
-        ReferencedSecrets.requireRetained(env, desired.processes(env).values(), secrets.keys(env.id()), content.keys());
         writer.write(draft, env, content, command)
                 .ifPresent(
                         bundleId -> Audit.allowed(draft, call, call.endpoint().operation(), bundleId));

@@ -113,6 +113,7 @@ public final class SecretWriter {
 
     /** Returns the id of the bundle if the draft adds a version. */
     Optional<String> write(Draft draft, Env env, SecretBundle content, Function<String, SecretCommand> command) {
+        ReferencedSecrets.requireRetained(env, desired.processes(env).values(), secrets.keys(env.id()), content.keys());
         String orgId = requireNonNull(env.row().orgId());
         Optional<SecretBundleRow> bundle = secrets.bundle(env.id());
         SecretState before =

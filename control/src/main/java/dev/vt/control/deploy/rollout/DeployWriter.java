@@ -298,7 +298,11 @@ final class DeployWriter {
             return Optional.empty();
         }
         Optional<Problem> missing = ReferencedSecrets.missing(
-                env, desired.effective(env, release, plan.effectiveHash()), plan.sets(), gate != null, secrets.keys(env.id()));
+                env,
+                desired.effective(env, release, plan.effectiveHash()),
+                plan.sets(),
+                gate != null,
+                secrets.keys(env.id()));
         if (missing.isPresent()) {
             draft.refuse(missing.get());
             return Optional.empty();

@@ -81,7 +81,7 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
 
     /** Returns whether the network policy is new. */
     boolean add(Draft draft, Database database, Env env, Database.Attachment attachment) {
-        try (SecretBytes url = url(database, attachment)) {
+        try (SecretBytes url = url(database, attachment, views.host(database))) {
             services.secrets().set(draft, env, attachment.variable(), url);
         }
         boolean opened = policies.allow(
@@ -117,7 +117,7 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
             views.authorize(call, database, "detaching");
             Env env = env(call);
             database.clients().of(env.id()).ifPresent(attachment -> {
-                if (content(database, attachment) == Content.OWN) {
+                if (content(database, attachment).isGenerated()) {
                     services.secrets().set(draft, env, attachment.variable(), null);
                 }
                 remove(draft, database, attachment);
@@ -143,8 +143,8 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                 continue;
             }
             Database.Attachment attachment = new Database.Attachment(env.id(), old.variable(), draft.newId("pgrole"));
-            if (content(from, old) == Content.OWN) {
-                try (SecretBytes url = url(to, attachment)) {
+            if (content(from, old).isGenerated()) {
+                try (SecretBytes url = url(to, attachment, views.host(to))) {
                     services.secrets().set(draft, env, old.variable(), url);
                 }
             }
@@ -170,22 +170,37 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
     private enum Content {
         NOTHING,
         OWN,
-        OTHER
+        /** The attachment's URL from before a rename of the org. */
+        FORMER,
+        OTHER;
+
+        boolean isGenerated() {
+            return this == OWN || this == FORMER;
+        }
     }
 
     private Content content(Database database, Database.Attachment attachment) {
-        try (SecretBundle bundle = services.apps().secretDelivery.bundle(attachment.envId());
-                SecretBytes url = url(database, attachment)) {
+        try (SecretBundle bundle = services.apps().secretDelivery.bundle(attachment.envId())) {
             SecretBytes value = bundle.values().get(attachment.variable());
-            return value == null ? Content.NOTHING : value.equals(url) ? Content.OWN : Content.OTHER;
+            if (value == null) {
+                return Content.NOTHING;
+            }
+            for (String host : views.hosts(database)) {
+                try (SecretBytes url = url(database, attachment, host)) {
+                    if (value.equals(url)) {
+                        return host.equals(views.host(database)) ? Content.OWN : Content.FORMER;
+                    }
+                }
+            }
+            return Content.OTHER;
         }
     }
 
     /** The mesh encrypts the traffic, and some clients refuse a server without TLS unless the URL allows it. */
-    private SecretBytes url(Database database, Database.Attachment attachment) {
+    private SecretBytes url(Database database, Database.Attachment attachment, String host) {
         String password = services.databases().key(database.id()).password(attachment.role());
-        return SecretBytes.owning(("postgresql://" + attachment.role() + ":" + password + "@" + views.host(database)
-                        + ":" + Database.PORT + "/app?sslmode=disable")
+        return SecretBytes.owning(("postgresql://" + attachment.role() + ":" + password + "@" + host + ":"
+                        + Database.PORT + "/app?sslmode=disable")
                 .getBytes(UTF_8));
     }
 }

@@ -2,6 +2,7 @@ package dev.vt.control.postgres.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.env.NameHistory;
 import dev.vt.control.compute.instance.Instance;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Location;
@@ -54,6 +55,21 @@ record DatabaseViews(Services services) {
                 .state()
                 .read(handle -> Orgs.namesById(handle, List.of(orgId)))
                 .get(orgId);
+        return host(database, String.valueOf(org));
+    }
+
+    /** Returns the host under each name that the org has had. */
+    List<String> hosts(Database database) {
+        return services
+                .context()
+                .state()
+                .read(handle -> NameHistory.names(handle, database.org().orgId()))
+                .stream()
+                .map(org -> host(database, org))
+                .toList();
+    }
+
+    private static String host(Database database, String org) {
         return String.join(
                 ".", Database.PRIMARY_NAME, Database.ENV, Database.APP_PREFIX + database.name(), org, "vt.internal");
     }

@@ -11,6 +11,7 @@ import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.guest.PostgresManifest;
 import dev.vt.control.postgres.replication.Replication;
 import dev.vt.control.storage.volume.Volume;
+import dev.vt.control.storage.volume.Volumes;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
@@ -140,7 +141,7 @@ public final class Members {
      */
     void converge() {
         volumes.forEach((member, volume) -> {
-            if (!state.members().contains(member)) {
+            if (!state.members().contains(member) && !isRecovered(volume)) {
                 retire(member, volume.id());
             }
         });
@@ -154,6 +155,10 @@ public final class Members {
         } else if (database.spec().standby()) {
             change(this::addStandby);
         }
+    }
+
+    private boolean isRecovered(Volume volume) {
+        return services.context().state().read(handle -> Volumes.isRecovered(handle, volume.id()));
     }
 
     void deploy(String member) {
@@ -173,7 +178,13 @@ public final class Members {
                 .filter(name -> !volumes.containsKey(name) && instances(name).noneMatch(this::mayRun))
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(Problem.of(
-                        ErrorCode.INVALID_STATE, "earlier members may still run; fence or delete their nodes")));
+                        ErrorCode.INVALID_STATE,
+                        volumes.values().stream()
+                                .filter(this::isRecovered)
+                                .findFirst()
+                                .map(volume -> "an undeleted volume takes the standby's place; run: vt volumes delete "
+                                        + volume.id())
+                                .orElse("earlier members may still run; fence or delete their nodes"))));
         services.volumes()
                 .createApart(
                         draft,

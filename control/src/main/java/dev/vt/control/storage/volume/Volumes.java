@@ -421,6 +421,14 @@ public final class Volumes {
         find(volumeId).filter(volume -> !volume.made()).ifPresent(volume -> free(draft, volume, restoreId));
     }
 
+    /** Whether a user has undeleted the volume, and nothing uses it. */
+    public static boolean isRecovered(Handle handle, String volumeId) {
+        return holder(handle, volumeId) == null
+                && handle.select("""
+                        SELECT EXISTS (SELECT 1 FROM log.events
+                          WHERE aggregate_type = 'volume' AND aggregate_id = ? AND event_type = 'volume.undeleted')""", volumeId).mapTo(Boolean.class).one();
+    }
+
     /** Adds the next step towards an environment without volumes. */
     public void release(Draft draft, Env env, boolean immediately) {
         ownedOrAttached(env.id()).stream().findFirst().ifPresent(volume -> release(draft, volume.id(), immediately));

@@ -101,7 +101,10 @@ class DeployAfterRenameTest {
         String second = shop.deployed("two", manifest.replace(".prod.", ".live."));
         awaitSuccess(second);
 
-        assertThat(shop.client().post(shop.org() + "/deploys/" + second + "/rollbacks", Json.object()).code()).isEmpty();
+        assertThat(shop.client()
+                        .post(shop.org() + "/deploys/" + second + "/rollbacks", Json.object())
+                        .code())
+                .isEmpty();
     }
 
     @Test

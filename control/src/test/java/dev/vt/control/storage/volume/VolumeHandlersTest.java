@@ -187,6 +187,10 @@ class VolumeHandlersTest {
     }
 
     /** The pool's capacity is 100 GiB. */
+    private boolean isRecovered(String id) {
+        return server.control().store().read(handle -> Volumes.isRecovered(handle, id));
+    }
+
     private void awaitPool(long freeGib, String state) {
         node.observes("{\"pools\":{\"default\":{\"free_bytes\":" + (freeGib << 30) + "}}}");
         await(
@@ -198,6 +202,7 @@ class VolumeHandlersTest {
     void bytesOfADeletedVolumeAreHeldAndThenFreed() {
         String id = create("data", 2).id();
         awaitStatus(id, "available");
+        assertThat(isRecovered(id)).isFalse();
         TestReply deleted = shop.client().delete(shop.org() + "/volumes/" + id);
         assertThat(deleted.status()).isEqualTo(200);
         assertThat(volume(id).path("status").asText()).isEqualTo("deleting");
@@ -210,6 +215,7 @@ class VolumeHandlersTest {
                         .status())
                 .isEqualTo(200);
         assertThat(volume(id).path("status").asText()).isEqualTo("available");
+        assertThat(isRecovered(id)).isTrue();
 
         shop.client().delete(shop.org() + "/volumes/" + id);
         ObjectNode config = Json.object();
