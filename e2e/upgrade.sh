@@ -9,7 +9,7 @@ source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
-release=${1:?the released commit: b118f669 or cbc874ef}
+release=${1:?the released commit: b118f669, cbc874ef or 6be5845c}
 mode=${2:?the mode of the log: direct or raft}
 released=${VT_RELEASED_DIR:-$PWD/guest/build/released-$release}
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-upg}
@@ -17,6 +17,8 @@ hosts_count=1
 nodes=(1)
 edges=(1)
 nodes_begin upgrade
+source e2e/postgres/common.sh
+source e2e/upgrade/data.sh
 
 export VT_ORG=dev VT_PROJECT=sample VT_ENV=prod
 current=$PWD
@@ -31,16 +33,19 @@ case $release in
     serves() { on 1 curl -sf --max-time 2 "$api_urls/readyz" -o /dev/null; }
     all_steps() { printf '%s\n' build up populate server agent config restore_volume restore_server; }
     ;;
-  cbc874ef)
+  cbc874ef | 6be5845c)
     server_flags=(--listen '[::]:8440' --advertise fd99::1)
     [ "$mode" = direct ] || server_flags+=(--raft-listen '[fd99::1]:8442')
     serves() { on 1 curl -sf -g --max-time 2 --cacert "$home/server/ca.pem" "$api_urls/readyz" -o /dev/null; }
     all_steps() {
-      printf '%s\n' build package_layout up populate populate_more server agent config sites restore_volume restore_vm \
-        continuous_backup restore_server restore_store
+      printf '%s\n' build package_layout up populate populate_more
+      [ "$release" = cbc874ef ] || printf '%s\n' populate_shop populate_exports
+      printf '%s\n' server agent
+      [ "$release" = cbc874ef ] || printf '%s\n' billing audit_export shop project_export
+      printf '%s\n' config sites restore_volume restore_vm continuous_backup restore_server restore_store
     }
     ;;
-  *) die "$release is not a release; use b118f669 or cbc874ef" ;;
+  *) die "$release is not a release; use b118f669, cbc874ef or 6be5845c" ;;
 esac
 image=$registry/dev/hello:1
 
@@ -60,8 +65,8 @@ running() {
   for pid in $(vm_pids 1 | sort -u); do
     ! grep -qsE '/vt-vms-[^/]+/(inst|vm|standby)_' "/proc/$pid/cgroup" || echo "$pid"
   done
-  for app in hello keeper; do
-    operator instances list --app $app --json | jq -c '.items[] | select(.status != "stopped") | [.id, .status, .boot_id]'
+  for app in $(operator apps list --format ids); do
+    operator instances list --app "$app" --env "$(operator envs list --app "$app" --format ids)" --json | jq -c '.items[] | select(.status != "stopped") | [.id, .status, .boot_id]'
   done
   operator vms list --json | jq -c '.items[] | [.id, .status, .overlay_ipv6]'
 }
@@ -106,6 +111,8 @@ step_package_layout() {
 
 step_up() {
   use "$released"
+  # The key of suspended instances must outlive the agent's mount namespace, as on a systemd host.
+  [ "$release" != 6be5845c ] || mount --mkdir -t tmpfs -o mode=0700 tmpfs "$run/1/secrets"
   cluster_up
 }
 
@@ -154,12 +161,19 @@ step_populate_more() {
   cp -a "$home/backups/control-plane" "$home/released-store"
 }
 
+feature_level() { operator cluster status --json | jq -er .item.feature_level; }
+level_above() { [ "$(feature_level)" -gt "$1" ]; }
+
 step_server() {
+  local level
+  use "$released"
+  level=$(feature_level)
   stop_role TERM server
   use "$current"
   start_server
   expect_within 300 serves
   use "$released"
+  expect_within 120 level_above "$level"
   check
   # The released agent also starts what the new server plans.
   expect_exit 0 operator restart --app hello --process web --yes --wait --wait-timeout 5m
@@ -177,7 +191,7 @@ step_agent() {
   check
 }
 
-set_keys() { operator config get --json | jq -r '.item.set_keys | map(select(. != "backup.segment_every_seconds")) | join(" ")'; }
+set_keys() { operator config get --json | jq -r '.item.set_keys | . - ["backup.segment_every_seconds", "postgres.image"] | join(" ")'; }
 # Prints the keys that differ from the defaults of this version although they are not set.
 outdated_keys() {
   operator config diff 0 --json | jq -r '.item | (.changes | map(.path)) - .set_keys | join(" ")'

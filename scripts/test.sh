@@ -302,7 +302,7 @@ stage_rented() {
   e2e/rented.sh "$@"
 }
 
-# VT_RELEASED_DIR would name one checkout for both releases.
+# VT_RELEASED_DIR would name one checkout for all releases.
 stage_upgrade_b118_direct() {
   build_all
   VT_RELEASED_DIR='' e2e/upgrade.sh b118f669 direct
@@ -321,6 +321,16 @@ stage_upgrade_cbc8_direct() {
 stage_upgrade_cbc8_raft() {
   build_all
   VT_RELEASED_DIR='' e2e/upgrade.sh cbc874ef raft
+}
+
+stage_upgrade_6be5_direct() {
+  prepare_postgres
+  VT_RELEASED_DIR='' e2e/upgrade.sh 6be5845c direct
+}
+
+stage_upgrade_6be5_raft() {
+  prepare_postgres
+  VT_RELEASED_DIR='' e2e/upgrade.sh 6be5845c raft
 }
 
 stage_network_overlay() {

@@ -1,0 +1,92 @@
+# Steps of e2e/upgrade.sh for what release 6be5845c added: sleeping instances, exports and billing.
+# shellcheck shell=bash disable=SC2154 # the journey sets the variables
+
+in_shop() { operator exec --app shop --process "$1" --no-tty -- sh -c "$2" </dev/null; }
+fetch() { on 1 curl -fsS --max-time 90 --cacert "$home/server/ca.pem" --resolve "$1.apps.internal:443:[fd99::1]" "https://$1.apps.internal/$2"; }
+idle_is() { operator instances list --app shop --json | jq -e ".items[] | select(.process_type == \"idle\") | .sleep | $1" >/dev/null; }
+billing_settings() {
+  operator billing prices list --json | jq .items
+  operator billing budgets list --json | jq '.items[] | {project_id, amount}'
+}
+
+# shop_process NAME LINE: prints a process that serves /srv, and its route.
+shop_process() {
+  cat <<TOML
+[processes.$1]
+command = ["/bin/busybox", "httpd", "-f", "-p", "8080", "-h", "/srv"]
+resources = { memory = "128Mi", cpu = 0.1 }
+ports = [{ name = "http", internal = 8080 }]
+$2
+[[routes]]
+kind = "http"
+hostname = "$1.apps.internal"
+process = "$1"
+port = "http"
+TOML
+}
+
+# One process receives one of two secrets, and the other one sleeps.
+step_populate_shop() {
+  use "$released"
+  {
+    echo 'schema_version = "v1"'
+    shop_process web 'secrets = { env = true, only = ["API_KEY"] }'
+    shop_process idle 'sleep_after = "5s"'
+  } >"$home/shop.toml"
+  show 0 apps create shop
+  show 0 envs create prod --app shop
+  printf 'API_KEY=first\nMAIL_KEY=second\n' >"$home/shop.env"
+  show 0 secrets import --from "$home/shop.env" --app shop --yes
+  show 0 deploy --app shop --manifest "$home/shop.toml" --image "$image" --yes "${waiting[@]}"
+  in_shop web 'echo awake >/srv/note'
+  in_shop idle 'echo asleep >/srv/note'
+}
+
+step_populate_exports() {
+  use "$released"
+  # At these prices, seconds cost cents.
+  show 0 billing prices set cpu=80000 memory=40000 volume=1000 --currency EUR
+  show 0 billing budgets set 900000 --project sample
+  billing_settings >"$home/billing"
+  operator billing statement --json >"$home/statement.json"
+  operator audit key >"$home/audit-key"
+  operator audit export >"$home/audit.ndjson"
+  show 0 export "$home/exported"
+  expect_within 120 idle_is '.state == "sleeping"'
+  running | tee "$home/running" >&2
+}
+
+step_billing() {
+  use "$current"
+  billing_settings | diff "$home/billing" - >&2 || fail "the prices or the budget changed"
+  operator billing statement --json >"$work/statement.json"
+  jq -es 'map(.item.lines | INDEX(.resource.id + .meter) | map_values(.amount | tonumber)) as [$before, $now]
+    | ($before | add) > 0 and all($before | to_entries[]; $now[.key] >= .value)' "$home/statement.json" "$work/statement.json" >/dev/null ||
+    fail "charges were lost: $(cat "$home/statement.json" "$work/statement.json")"
+}
+
+step_audit_export() {
+  use "$current"
+  show 0 audit verify "$home/audit.ndjson" --key "$(cat "$home/audit-key")"
+  operator audit export >"$work/audit.ndjson"
+  show 0 audit verify "$work/audit.ndjson" --key "$(cat "$home/audit-key")" --previous "$home/audit.ndjson"
+}
+
+# A new instance or a cold start would lose the notes, which are in no volume.
+step_shop() {
+  use "$current"
+  show 0 deploy --app shop --manifest "$home/shop.toml" --image "$image" --yes "${waiting[@]}"
+  expect_within 30 unchanged
+  expect_equal "$(fetch web note)" awake "the note of the running instance"
+  expect_within 30 idle_is '.state == "sleeping"'
+  expect_equal "$(fetch idle note)" asleep "the note of the sleeping instance"
+}
+
+step_project_export() {
+  use "$current"
+  show 0 plan "$home/exported" --prune --exit-code
+  show 0 routes delete web.apps.internal --app shop --yes
+  show 10 plan "$home/exported" --exit-code
+  show 0 apply "$home/exported" --yes "${waiting[@]}"
+  show 0 plan "$home/exported" --prune --exit-code
+}
