@@ -48,7 +48,7 @@
     <junit.version>6.1.3</junit.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <vt.excludedGroups>slow,roles,matrix,cluster,kvm</vt.excludedGroups>
+    <vt.excludedGroups>slow,roles,matrix,cluster,team,kvm</vt.excludedGroups>
     <vt.groups></vt.groups>
     <vt.golden.write>false</vt.golden.write>
     <vt.testHeap>1g</vt.testHeap>

@@ -441,6 +441,13 @@ stage_monitoring() {
 
 stage_raft() { maven test -Dvt.excludedGroups= -Dvt.groups=cluster; }
 
+# stage_team [SEED [OPERATIONS]]
+stage_team() {
+  [[ $* =~ ^([0-9]+( [1-9][0-9]*)?)?$ ]] || die "usage: ./dev test team [SEED [OPERATIONS]]"
+  maven -q test -pl simulation -am -Dvt.excludedGroups= -Dvt.groups=team -Dtest=TeamTest -Dsurefire.failIfNoSpecifiedTests=false \
+    ${1:+"-Dvt.team.seed=$1"} ${2:+"-Dvt.team.operations=$2"}
+}
+
 stage_kvm() {
   build_guest
   maven test -pl runtime -am -Dvt.excludedGroups= -Dvt.groups=kvm -Dsurefire.failIfNoSpecifiedTests=false

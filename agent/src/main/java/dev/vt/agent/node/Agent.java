@@ -63,6 +63,7 @@ import dev.vt.api.proto.NodeHello;
 import dev.vt.api.proto.NodePlaneGrpc.NodePlaneBlockingV2Stub;
 import dev.vt.api.proto.PlanResult;
 import dev.vt.api.proto.ToNode;
+import dev.vt.backup.BackupEngine;
 import dev.vt.backup.ResticEngine;
 import dev.vt.identity.MemberCredentials;
 import dev.vt.identity.ServerAddress;
@@ -83,7 +84,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -150,6 +150,7 @@ public final class Agent implements AutoCloseable {
      * The dependencies that tests replace.
      *
      * @param collectImages cleans the image cache; called hourly
+     * @param backups empty for restic
      */
     public record Parts(
             VmDrivers drivers,
@@ -157,7 +158,18 @@ public final class Agent implements AutoCloseable {
             Timeline timeline,
             Dialer dialer,
             Runnable collectImages,
-            MemberCredentials credentials) {}
+            MemberCredentials credentials,
+            Optional<BackupEngine> backups) {
+        public Parts(
+                VmDrivers drivers,
+                ImageCache images,
+                Timeline timeline,
+                Dialer dialer,
+                Runnable collectImages,
+                MemberCredentials credentials) {
+            this(drivers, images, timeline, dialer, collectImages, credentials, Optional.empty());
+        }
+    }
 
     public Agent(AgentOptions options, NodeIdentity identity, Parts parts) {
         StateFiles.removeUnfinished(options.dataDir());
@@ -200,7 +212,7 @@ public final class Agent implements AutoCloseable {
                 new VolumeServices(
                         pools.byName(),
                         tools,
-                        backups,
+                        parts.backups().orElse(backups),
                         servers,
                         new NodeGuests(),
                         outbox,
@@ -260,8 +272,10 @@ public final class Agent implements AutoCloseable {
                 ProcessIdentity.currentHostBoot());
         this.instances = new Instances(node, supervisor);
         VmDisks disks = new VmDisks(pools, tools, scratch);
-        DiskArchive archive =
-                new DiskArchive(new ResticEngine(options.runDir().resolve("secrets"), "disks.vtvm"), servers);
+        DiskArchive archive = new DiskArchive(
+                parts.backups()
+                        .orElseGet(() -> new ResticEngine(options.runDir().resolve("secrets"), "disks.vtvm")),
+                servers);
         this.vms = new Vms(node, disks, transfers, archive, options.objects(), outbox, supervisor);
         this.leases = new LeaseRenewer(identity.nodeId(), lease, servers::planes, vms::lowestEpochs);
         this.logForwarders = new LogForwarders(logs, options.dataDir().resolve("log-forwarders"), secrets, supervisor);
@@ -509,7 +523,7 @@ public final class Agent implements AutoCloseable {
             membership.missingAddress().ifPresent(missing -> observed.set(MissingAddress.FIELD, Json.toTree(missing)));
             return membership
                     .describe(Heartbeat.newBuilder())
-                    .setReportedAt(Instant.now().toString())
+                    .setReportedAt(timeline.instant().toString())
                     .setCursorEventId(planApplier.cursor())
                     .setObservedJson(ByteString.copyFrom(Json.bytes(observed)))
                     .build();

@@ -1,5 +1,6 @@
 package dev.vt.control.server;
 
+import dev.vt.control.fleet.liveness.Liveness;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.alerts.alert.AlertMonitor;
 import dev.vt.control.apps.secret.SecretDelivery;
@@ -203,13 +204,13 @@ public final class ControlPlane implements AutoCloseable {
     private void reconcile() {
         running.push(domains.sites.start());
         running.push(domains.iam.lastUses.start());
-        List<Reconciler> all = new ArrayList<>(domains.reconcilers());
-        all.addAll(domains.fleet.reconcilers());
-        all.add(rewrapping());
-        ReconcilerRunner reconcilers = new ReconcilerRunner(all, cluster.store, cluster.term, cluster.metrics);
+        ReconcilerRunner reconcilers = new ReconcilerRunner(reconcilers(), cluster.store, cluster.term, cluster.metrics);
         reconcilers.start();
         running.push(reconcilers);
     }
+
+    /** Returns all reconcilers. A simulation that has its own clock disables them in the options, and runs them itself. */
+public List<Reconciler> reconcilers() { List<Reconciler> all = new ArrayList<>(domains.reconcilers()); all.addAll(domains.fleet.reconcilers()); all.add(rewrapping()); return all; }
 
     /** Rewraps the sealed records of all features, and those of the CA, which is not a feature. */
     private Rewrapping rewrapping() {
@@ -330,6 +331,9 @@ public final class ControlPlane implements AutoCloseable {
     public AlertMonitor alertMonitor() {
         return domains.alerts.monitor;
     }
+
+    /** For simulations without gossip, which otherwise calls {@link Liveness#tick}. */
+    public Liveness liveness() { return domains.fleet.heartbeats.liveness(); }
 
     /** For the node plane. */
     public SecretDelivery secretDelivery() {

@@ -1,6 +1,7 @@
 package dev.vt.runtime.sim;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,6 +17,7 @@ import java.util.Set;
  * @param stop the time from the stop message to the workload's exit; empty to ignore the message
  * @param openPorts the ports that accept forwarded connections
  * @param takesIdentity whether it accepts a new identity after a restore
+ * @param programs what exec can run besides the built-in commands
  */
 public record GuestScript(
         Optional<Duration> hello,
@@ -26,10 +28,18 @@ public record GuestScript(
         int exitCode,
         Optional<Duration> stop,
         Set<Integer> openPorts,
-        boolean takesIdentity) {
+        boolean takesIdentity,
+        Programs programs) {
 
     /** The reason and detail codes of a failed boot. */
     public record Failure(String reason, String detail) {}
+
+    /** The programs of a simulated image. */
+    @FunctionalInterface
+    public interface Programs {
+        /** Returns the output of a command that succeeds; empty if there is no such program. */
+        Optional<byte[]> run(List<String> argv);
+    }
 
     public GuestScript {
         openPorts = Set.copyOf(openPorts);
@@ -46,21 +56,32 @@ public record GuestScript(
                 0,
                 Optional.of(Duration.ZERO),
                 Set.of(8080),
-                true);
+                true,
+                _ -> Optional.empty());
     }
 
     public GuestScript silent() {
         return new GuestScript(
-                Optional.empty(), configError, start, failure, exit, exitCode, stop, openPorts, takesIdentity);
+                Optional.empty(),
+                configError,
+                start,
+                failure,
+                exit,
+                exitCode,
+                stop,
+                openPorts,
+                takesIdentity,
+                programs);
     }
 
     public GuestScript refusingConfig(String message) {
         return new GuestScript(
-                hello, Optional.of(message), start, failure, exit, exitCode, stop, openPorts, takesIdentity);
+                hello, Optional.of(message), start, failure, exit, exitCode, stop, openPorts, takesIdentity, programs);
     }
 
     public GuestScript startingAfter(Duration delay) {
-        return new GuestScript(hello, configError, delay, failure, exit, exitCode, stop, openPorts, takesIdentity);
+        return new GuestScript(
+                hello, configError, delay, failure, exit, exitCode, stop, openPorts, takesIdentity, programs);
     }
 
     public GuestScript failing(String reason, String detail) {
@@ -73,24 +94,40 @@ public record GuestScript(
                 exitCode,
                 stop,
                 openPorts,
-                takesIdentity);
+                takesIdentity,
+                programs);
     }
 
     public GuestScript exitingAfter(Duration delay, int code) {
         return new GuestScript(
-                hello, configError, start, failure, Optional.of(delay), code, stop, openPorts, takesIdentity);
+                hello, configError, start, failure, Optional.of(delay), code, stop, openPorts, takesIdentity, programs);
     }
 
     public GuestScript ignoringStop() {
         return new GuestScript(
-                hello, configError, start, failure, exit, exitCode, Optional.empty(), openPorts, takesIdentity);
+                hello,
+                configError,
+                start,
+                failure,
+                exit,
+                exitCode,
+                Optional.empty(),
+                openPorts,
+                takesIdentity,
+                programs);
     }
 
     public GuestScript listening(Set<Integer> ports) {
-        return new GuestScript(hello, configError, start, failure, exit, exitCode, stop, ports, takesIdentity);
+        return new GuestScript(
+                hello, configError, start, failure, exit, exitCode, stop, ports, takesIdentity, programs);
     }
 
     public GuestScript refusingIdentity() {
-        return new GuestScript(hello, configError, start, failure, exit, exitCode, stop, openPorts, false);
+        return new GuestScript(hello, configError, start, failure, exit, exitCode, stop, openPorts, false, programs);
+    }
+
+    public GuestScript with(Programs installed) {
+        return new GuestScript(
+                hello, configError, start, failure, exit, exitCode, stop, openPorts, takesIdentity, installed);
     }
 }

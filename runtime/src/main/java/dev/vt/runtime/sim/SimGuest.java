@@ -15,11 +15,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Simulates a guest's init on the control channel. One thread per connection reads, and all state is guarded by this
- * object's lock. Exec supports {@code echo}, {@code exit}, {@code cat} and {@code sleep}; a forward to an open port
+ * object's lock. A workload with the command {@code exit CODE} exits immediately; a forward to an open port
  * responds with HTTP 200.
  */
 final class SimGuest {
@@ -65,7 +62,8 @@ final class SimGuest {
     private int secretStream;
     private final ByteArrayOutputStream secret = new ByteArrayOutputStream();
     private final List<String> lines = new ArrayList<>();
-    private final Map<Integer, List<String>> execs = new HashMap<>();
+    private final SimExecs execs;
+    private List<String> command = List.of();
     private final ByteArrayOutputStream message = new ByteArrayOutputStream();
 
     SimGuest(String vmId, String bootId, GuestScript script, SimTime time, Runnable powerOff) {
@@ -75,6 +73,7 @@ final class SimGuest {
         this.script = script;
         this.time = time;
         this.powerOff = powerOff;
+        this.execs = new SimExecs(script.programs(), this::send);
     }
 
     synchronized void powerOn() {
@@ -219,8 +218,10 @@ final class SimGuest {
                             Json.parse(frame.payload()).path("code").asText());
                 }
             }
+            case Frame.CREDIT ->
+                execs.onCredit(frame.stream(), ByteBuffer.wrap(frame.payload()).getInt());
             default -> {
-                // Credit: what a simulated guest sends always fits.
+                // The host sends no other frame that needs an answer.
             }
         }
     }
@@ -258,7 +259,7 @@ final class SimGuest {
                         .put("id", document.path("id").asLong())
                         .put("ok", true)
                         .put("detail", execs.isEmpty() ? "idle" : "session"));
-            case "hold", "fs_grow", "listener" ->
+            case "hold", "fs_freeze", "fs_grow", "listener" ->
                 sendMessage(Json.object()
                         .put("type", "ack")
                         .put("id", document.path("id").asLong())
@@ -295,6 +296,10 @@ final class SimGuest {
             return;
         }
         configured = true;
+        command = document.at("/config/process/argv")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
         ObjectNode applied = Json.object();
         reportStatus(applied.put("state", "config_applied"));
         if (document.path("config").path("secrets").asBoolean()) {
@@ -323,6 +328,9 @@ final class SimGuest {
         reportStatus(document);
         lines.add("started");
         sendLog(lines.size());
+        if (command.size() == 2 && command.getFirst().equals("exit")) {
+            time.after(Duration.ZERO, () -> exit(Integer.parseInt(command.getLast())));
+        }
         script.exit().ifPresent(delay -> time.after(delay, () -> exit(script.exitCode())));
     }
 
@@ -371,18 +379,8 @@ final class SimGuest {
             reset(stream, "not_running");
             return;
         }
-        List<String> argv = new ArrayList<>();
-        params.path("argv").forEach(arg -> argv.add(arg.asText()));
         send(new Frame(Frame.ACCEPT, stream, Json.bytes(Json.object())));
-        switch (argv.getFirst()) {
-            case "echo" -> {
-                packet(stream, 0x02, String.join(" ", argv.subList(1, argv.size())) + "\n");
-                exitExec(stream, 0);
-            }
-            case "exit" -> exitExec(stream, Integer.parseInt(argv.get(1)));
-            case "cat", "sleep" -> execs.put(stream, argv);
-            default -> exitExec(stream, 127);
-        }
+        execs.open(stream, params);
     }
 
     private void onAccept(Frame frame) {
@@ -401,29 +399,12 @@ final class SimGuest {
             secret.writeBytes(frame.payload());
             return;
         }
-        List<String> exec = execs.get(frame.stream());
-        if (exec == null) {
-            if (frame.stream() % 2 == 0) {
-                String answer = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
-                data(frame.stream(), answer.getBytes(StandardCharsets.US_ASCII));
-                send(new Frame(Frame.FIN, frame.stream(), new byte[0]));
-            }
-            return;
-        }
-        byte[] packet = frame.payload();
-        if (packet[0] == 0x01 && exec.getFirst().equals("cat")) {
-            byte[] echo = packet.clone();
-            echo[0] = 0x02;
-            data(frame.stream(), echo);
-        } else if (packet[0] == 0x10) {
-            JsonNode control = Json.parse(Arrays.copyOfRange(packet, 1, packet.length));
-            switch (control.path("type").asText()) {
-                case "eof", "close" -> exitExec(frame.stream(), 0);
-                case "signal" -> exitExec(frame.stream(), 130);
-                default -> {
-                    // There is no terminal to resize.
-                }
-            }
+        if (execs.has(frame.stream())) {
+            execs.onData(frame.stream(), frame.payload());
+        } else if (frame.stream() % 2 == 0) {
+            String answer = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+            data(frame.stream(), answer.getBytes(StandardCharsets.US_ASCII));
+            send(new Frame(Frame.FIN, frame.stream(), new byte[0]));
         }
     }
 
@@ -434,20 +415,6 @@ final class SimGuest {
             proceed();
         }
         execs.remove(stream);
-    }
-
-    private void exitExec(int stream, int code) {
-        execs.remove(stream);
-        packet(stream, 0x11, "{\"exit_code\":" + code + ",\"reason\":\"exited\"}");
-        send(new Frame(Frame.FIN, stream, new byte[0]));
-    }
-
-    private void packet(int stream, int type, String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        byte[] packet = new byte[bytes.length + 1];
-        packet[0] = (byte) type;
-        System.arraycopy(bytes, 0, packet, 1, bytes.length);
-        data(stream, packet);
     }
 
     private void data(int stream, byte[] bytes) {
