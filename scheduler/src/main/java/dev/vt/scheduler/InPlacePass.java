@@ -6,6 +6,7 @@ import dev.vt.scheduler.view.GroupView;
 import dev.vt.scheduler.view.InstanceStatus;
 import dev.vt.scheduler.view.InstanceView;
 import dev.vt.scheduler.view.NodeHealth;
+import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.Reasons;
 import dev.vt.scheduler.view.VolumeView;
@@ -86,9 +87,15 @@ final class InPlacePass extends GroupPass {
             return;
         }
         keeper = instance;
+        boolean disabled = pass.node(instance)
+                .filter(node -> node.state() == NodeState.DISABLED)
+                .isPresent();
         missing = new Missing(
                 Reasons.VOLUME_HOME_NODE_OFFLINE,
-                instance.nodeId() + " holds the volumes and is not responding; it may still run the instance",
+                instance.nodeId() + " holds the volumes and is "
+                        + (disabled
+                                ? "disabled; to use it again: vt nodes activate " + instance.nodeId()
+                                : "not responding; it may still run the instance"),
                 true);
     }
 

@@ -71,6 +71,15 @@ class InPlaceTest {
     }
 
     @Test
+    void aDisabledNodeIsNotReportedAsSilent() {
+        home().state = NodeState.DISABLED;
+        assertThat(world.pass().actions())
+                .singleElement()
+                .asString()
+                .contains("is disabled; to use it again: vt nodes activate node_b");
+    }
+
+    @Test
     void aDrainingNodeKeepsItAndListsItAsBlocker() {
         home().state = NodeState.DRAINING;
         Plan plan = world.pass();
