@@ -1,6 +1,5 @@
 package dev.vt.control.server;
 
-import dev.vt.control.fleet.liveness.Liveness;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.alerts.alert.AlertMonitor;
 import dev.vt.control.apps.secret.SecretDelivery;
@@ -17,6 +16,7 @@ import dev.vt.control.crypto.ca.ServerCertificates;
 import dev.vt.control.crypto.ca.ServerTls;
 import dev.vt.control.crypto.masterkey.MasterKeyCheck;
 import dev.vt.control.crypto.masterkey.Rewrapping;
+import dev.vt.control.fleet.liveness.Liveness;
 import dev.vt.control.framework.http.Dispatcher;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.overview.ActiveProblem;
@@ -204,13 +204,19 @@ public final class ControlPlane implements AutoCloseable {
     private void reconcile() {
         running.push(domains.sites.start());
         running.push(domains.iam.lastUses.start());
-        ReconcilerRunner reconcilers = new ReconcilerRunner(reconcilers(), cluster.store, cluster.term, cluster.metrics);
+        ReconcilerRunner reconcilers =
+                new ReconcilerRunner(reconcilers(), cluster.store, cluster.term, cluster.metrics);
         reconcilers.start();
         running.push(reconcilers);
     }
 
     /** Returns all reconcilers. A simulation that has its own clock disables them in the options, and runs them itself. */
-public List<Reconciler> reconcilers() { List<Reconciler> all = new ArrayList<>(domains.reconcilers()); all.addAll(domains.fleet.reconcilers()); all.add(rewrapping()); return all; }
+    public List<Reconciler> reconcilers() {
+        List<Reconciler> all = new ArrayList<>(domains.reconcilers());
+        all.addAll(domains.fleet.reconcilers());
+        all.add(rewrapping());
+        return all;
+    }
 
     /** Rewraps the sealed records of all features, and those of the CA, which is not a feature. */
     private Rewrapping rewrapping() {
@@ -333,7 +339,9 @@ public List<Reconciler> reconcilers() { List<Reconciler> all = new ArrayList<>(d
     }
 
     /** For simulations without gossip, which otherwise calls {@link Liveness#tick}. */
-    public Liveness liveness() { return domains.fleet.heartbeats.liveness(); }
+    public Liveness liveness() {
+        return domains.fleet.heartbeats.liveness();
+    }
 
     /** For the node plane. */
     public SecretDelivery secretDelivery() {

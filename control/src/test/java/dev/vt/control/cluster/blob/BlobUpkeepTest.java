@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.registry.ReferencedBlobs;
+import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestServer;
 import dev.vt.images.MediaTypes;
@@ -24,6 +25,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -177,7 +179,16 @@ class BlobUpkeepTest {
                         .patch("/v1/orgs/" + old, Json.object().put("name", "former"))
                         .status())
                 .isEqualTo(200);
-        server.operator().post("/v1/orgs", Json.object().put("name", "acme"));
+        String next = server.operator()
+                .post("/v1/orgs", Json.object().put("name", "acme"))
+                .id();
+        People.Person member = People.user(server, "next@example.com");
+        server.operator()
+                .post(
+                        "/v1/orgs/" + next + "/members",
+                        Json.object().put("email", member.email()).put("role", "admin"));
+        token = People.signIn(server, member.userId(), member.email())
+                .secret(List.of("releases:read", "releases:write"), null);
 
         assertThat(status("GET", "acme/web/manifests/v1")).isEqualTo(404);
         assertThat(putManifest("acme/web", "v2", manifest("layer")).statusCode())
