@@ -41,7 +41,9 @@ final class Episode {
             Optional<Violation> violation,
             List<Step> effective,
             List<String> story,
-            List<Reply> replies, int reads, Duration time) {}
+            List<Reply> replies,
+            int reads,
+            Duration time) {}
 
     private final Team team;
     private final Installation installation;
@@ -53,9 +55,9 @@ final class Episode {
     private final List<String> story = new ArrayList<>();
     private final List<Reply> replies = new ArrayList<>();
 
-private int reads;
+    private int reads;
 
-private Episode(Team team) {
+    private Episode(Team team) {
         this.team = team;
         this.installation = team.installation;
         this.convergence = new Convergence(team);
@@ -81,7 +83,8 @@ private Episode(Team team) {
                     violation,
                     episode.effective,
                     episode.story,
-                    episode.replies, episode.reads,
+                    episode.replies,
+                    episode.reads,
                     Duration.between(start, installation.now()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -141,8 +144,12 @@ private Episode(Team team) {
 
     private Reply send(Actor actor, String operation, Map<String, ?> body, String... ids) {
         Reply reply = team.api.call(actor, operation, body, ids);
-        if (team.api.isRead(operation)) { log.info("read: {}", operation); reads++; return reply; }
-replies.add(reply);
+        if (team.api.isRead(operation)) {
+            log.info("read: {}", operation);
+            reads++;
+            return reply;
+        }
+        replies.add(reply);
         String line = actor + " " + reply + " " + List.of(ids) + " "
                 + (body.containsKey("document")
                         ? ""

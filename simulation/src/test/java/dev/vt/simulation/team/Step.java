@@ -11,6 +11,8 @@ import java.util.SplittableRandom;
 
 /** One element of a sequence. Any step can run in any state, so every subsequence is a valid sequence. */
 sealed interface Step {
+    List<Integer> REST_HOURS = List.of(2, 20, 100, 240, 600, 900);
+
     record Act(Action action, Actor actor, long seed) implements Step {}
 
     /** A few seconds pass, so that the next requests meet work in progress. */
@@ -25,12 +27,13 @@ sealed interface Step {
     /** The team rests until vt has converged, and then for this long. The rules are checked afterwards. */
     record Quiet(Duration time) implements Step {}
 
-    /** Returns rounds of work, each followed by a quiet period. Some have only harmless actions, which must restart nothing. */
+    /** Returns rounds of work. Each starts with a few harmless actions, because a busy period excuses most restarts. */
     static List<Step> generate(long seed, int rounds) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         List<Action> weighted = Action.all().stream()
                 .flatMap(action -> Collections.nCopies(action.weight(), action).stream())
                 .toList();
+        List<Action> harmless = weighted.stream().filter(Action::harmless).toList();
         List<Step> steps = new ArrayList<>();
         for (String first : List.of("projects.create", "apps.create", "databases.create")) {
             steps.add(new Act(
@@ -43,15 +46,14 @@ sealed interface Step {
         }
         steps.add(new Quiet(Duration.ZERO));
         for (int round = 0; round < rounds; round++) {
-            boolean calm = random.nextInt(5) < 2;
-            List<Action> actions = weighted.stream()
-                    .filter(action -> action.harmless() || !calm)
-                    .toList();
-            for (int left = random.nextInt(40, 1400); left > 0; left--) {
-                steps.add(next(random, actions, calm));
+            for (int left = random.nextInt(60, 240); left > 0; left--) {
+                steps.add(next(random, harmless, true));
             }
-            steps.add(new Quiet(
-                    Duration.ofHours(List.of(0, 0, 2, 20, 100, 240, 600).get(random.nextInt(7)))));
+            steps.add(new Quiet(Duration.ZERO));
+            for (int left = random.nextInt(40, 1400); left > 0; left--) {
+                steps.add(next(random, weighted, false));
+            }
+            steps.add(new Quiet(Duration.ofHours(REST_HOURS.get(random.nextInt(REST_HOURS.size())))));
         }
         return steps;
     }

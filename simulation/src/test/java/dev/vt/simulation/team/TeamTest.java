@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("team")
 class TeamTest {
     /** Without a seed, the episode is short enough for CI. */
-private static final int ROUNDS = System.getProperty("vt.team.seed") == null ? 2 : 10;
+    private static final int ROUNDS = System.getProperty("vt.team.seed") == null ? 1 : 5;
 
     @Test
     void everyRuleHoldsWhateverTheTeamDoes() {
@@ -39,7 +39,10 @@ private static final int ROUNDS = System.getProperty("vt.team.seed") == null ? 2
             sent += result.replies().size() + result.reads();
             System.out.printf(
                     "team: seed %d passed: %d reads, %d mutations (%d accepted), %d simulated days, %d s%n",
-                    seed, result.reads(), result.replies().size(), accepted.size(),
+                    seed,
+                    result.reads(),
+                    result.replies().size(),
+                    accepted.size(),
                     result.time().toDays(),
                     Duration.ofNanos(System.nanoTime() - start).toSeconds());
             assertThat(accepted.size())

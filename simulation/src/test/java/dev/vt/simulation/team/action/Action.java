@@ -43,13 +43,20 @@ public record Action(String operation, int weight, Who who, boolean harmless, Fu
         }
 
         Action does(int weight, String operation, Function<Turn, Map<String, ?>> body) {
-            return new Action(operation, weight, this, true, turn -> turn.send(operation, turn.perhapsMistyped(body.apply(turn))));
+            return new Action(
+                    operation,
+                    weight,
+                    this,
+                    true,
+                    turn -> turn.send(operation, turn.perhapsMistyped(body.apply(turn))));
         }
     }
 
-    public static List<Action> all() { return Stream.concat(mutations().stream(), Reads.all().stream()).toList(); }
+    public static List<Action> all() {
+        return Stream.concat(mutations().stream(), Reads.all().stream()).toList();
+    }
 
-public static List<Action> mutations() {
+    public static List<Action> mutations() {
         return Stream.of(AppActions.all(), DeployActions.all(), DataActions.all(), VmActions.all(), AdminActions.all())
                 .flatMap(List::stream)
                 .toList();
@@ -71,8 +78,10 @@ public static List<Action> mutations() {
         return after(turn -> turn.skipUnless(turn.count(kind) < limit));
     }
 
-/** Skips four of five turns of an action that is slow, or that would keep resources from growing old. */
-Action rarely() { return after(turn -> turn.skipUnless(turn.chance(20))); }
+    /** Skips four of five turns of an action that is slow, or that would keep resources from growing old. */
+    Action rarely() {
+        return after(turn -> turn.skipUnless(turn.chance(20)));
+    }
 
     /** Adds what follows an accepted request. */
     Action then(BiConsumer<Turn, Reply> effect) {

@@ -1,8 +1,8 @@
 package dev.vt.simulation.team.action;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static dev.vt.simulation.team.action.Action.Who.ADMIN;
 import static dev.vt.simulation.team.action.Action.Who.ANYONE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vt.simulation.team.api.AppSpec;
 import dev.vt.simulation.team.api.Kind;

@@ -25,9 +25,11 @@ final class DataActions {
                         .upTo(3, Kind.VOLUME),
                 ANYONE.does(6, "volumes.update", AppActions::named),
                 ANYONE.does(
-                        2,
-                        "volumes.resize",
-                        turn -> Map.of("size_bytes", turn.pick(Kind.VOLUME).number("size_bytes") + 4 * MIB)).on(Kind.VOLUME, volume -> volume.is("managed_by", "api")),
+                                2,
+                                "volumes.resize",
+                                turn -> Map.of(
+                                        "size_bytes", turn.pick(Kind.VOLUME).number("size_bytes") + 4 * MIB))
+                        .on(Kind.VOLUME, volume -> volume.is("managed_by", "api")),
                 ANYONE.does(4, "volumes.delete"),
                 ANYONE.does(2, "volumes.undelete").after(turn -> pickDeletedToo(turn, Kind.VOLUME)),
                 ANYONE.does(
@@ -42,7 +44,8 @@ final class DataActions {
                                         "/files"))
                         .restarts(Kind.ENV),
                 ANYONE.does(4, "attachments.delete").restarts(Kind.ATTACHMENT, "env_id"),
-                ANYONE.does(4, "attachments.replace", turn -> Map.of("volume_id", turn.id(Kind.VOLUME))).restarts(Kind.ATTACHMENT, "env_id"),
+                ANYONE.does(4, "attachments.replace", turn -> Map.of("volume_id", turn.id(Kind.VOLUME)))
+                        .restarts(Kind.ATTACHMENT, "env_id"),
                 ANYONE.does(3, "snapshots.create", turn -> Map.of("kept", turn.chance(30))),
                 ANYONE.does(3, "snapshots.delete"),
                 ANYONE.does(2, "volume_backup_policies.update", turn -> Map.of("keep_last", turn.random.nextInt(1, 4))),
@@ -107,7 +110,9 @@ final class DataActions {
                         .disturbing((turn, _) -> turn.pick(Kind.DATABASE)
                                 .items("attachments")
                                 .forEach(attachment -> turn.disturb(attachment.text("env_id")))),
-                ADMIN.does(1, "projects.delete_cascade").after(DataActions::deleteDatabaseOfProject).rarely());
+                ADMIN.does(1, "projects.delete_cascade")
+                        .after(DataActions::deleteDatabaseOfProject)
+                        .rarely());
     }
 
     /** Each transfer of a volume hashes a gigabyte, which takes as long as a hundred other operations. */

@@ -11,7 +11,6 @@ import dev.vt.simulation.team.api.Kind;
 import dev.vt.simulation.team.api.Reply;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -86,8 +85,8 @@ final class DeployActions {
     }
 
     private static Reply release(Turn turn) {
-        AppSpec spec = turn.team.sources.getOrDefault(turn.id(Kind.APP), AppSpec.FIRST)
-                .edited(turn.random);
+        AppSpec spec =
+                turn.team.sources.getOrDefault(turn.id(Kind.APP), AppSpec.FIRST).edited(turn.random);
         Reply reply = turn.send(
                 "releases.create",
                 Map.of(
@@ -96,7 +95,8 @@ final class DeployActions {
                         "manifest",
                         spec.manifest(turn.id(Kind.APP).replace('_', '-'))));
         if (reply.accepted()) {
-            turn.team.releases.put(reply.id(), spec); turn.team.sources.put(turn.id(Kind.APP), spec);
+            turn.team.releases.put(reply.id(), spec);
+            turn.team.sources.put(turn.id(Kind.APP), spec);
         }
         return reply;
     }

@@ -1,6 +1,5 @@
 package dev.vt.simulation.team.action;
 
-import java.util.TreeMap;
 import dev.vt.simulation.team.api.Actor;
 import dev.vt.simulation.team.api.Item;
 import dev.vt.simulation.team.api.Kind;
@@ -10,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** One action of one actor. Its choices come from its own seed, so that they mostly survive the removal of other steps. */
@@ -78,8 +78,10 @@ public final class Turn {
         if (picked.containsKey(kind)) {
             return picked.get(kind);
         }
-        if (chance(5)) { return use(kind, oneOf(team.listings.everSeen(kind))); }
-boolean any = chance(10);
+        if (chance(5)) {
+            return use(kind, oneOf(team.listings.everSeen(kind)));
+        }
+        boolean any = chance(10);
         return pick(kind, item -> any || isOrdinary(kind, item));
     }
 
@@ -116,14 +118,20 @@ boolean any = chance(10);
         return oneOf("ash", "birch", "cedar", "elm", "fir", "larch", "maple", "oak", "pine", "rowan", "willow", "yew");
     }
 
-/** Occasionally gives one field a value that makes no sense. */
-Map<String, ?> perhapsMistyped(Map<String, ?> body) {
-if (body.isEmpty() || !chance(10)) { return body; }
-Map<String, Object> mistyped = new TreeMap<>(body);
-mistyped.put(oneOf(List.copyOf(mistyped.keySet())), oneOf(List.<Object>of("", "Prød ’1’", "a\0b", "x".repeat(300), -1, Long.MAX_VALUE, List.of(""), Map.of("", 1))));
-return mistyped; }
+    /** Occasionally gives one field a value that makes no sense. */
+    Map<String, ?> perhapsMistyped(Map<String, ?> body) {
+        if (body.isEmpty() || !chance(10)) {
+            return body;
+        }
+        Map<String, Object> mistyped = new TreeMap<>(body);
+        mistyped.put(
+                oneOf(List.copyOf(mistyped.keySet())),
+                oneOf(List.<Object>of(
+                        "", "Prød ’1’", "a\0b", "x".repeat(300), -1, Long.MAX_VALUE, List.of(""), Map.of("", 1))));
+        return mistyped;
+    }
 
-String process() {
+    String process() {
         return oneOf("web", "web", "worker", "store");
     }
 

@@ -1,11 +1,9 @@
 package dev.vt.simulation.team.api;
 
-import dev.vt.control.framework.http.HttpMethod;
-import java.util.HashSet;
-import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.HttpMethod;
 import dev.vt.kernel.Json;
 import dev.vt.simulation.team.lab.Installation;
 import java.io.IOException;
@@ -24,10 +22,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -44,7 +44,7 @@ public final class Api implements AutoCloseable {
     private HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Set<String> conditional = new HashSet<>();
-private String origin;
+    private String origin;
     private final String orgId;
     private Map<String, ?> principal = Map.of();
 
@@ -99,7 +99,8 @@ private String origin;
         principal = Map.of(
                 "grant_type",
                 "client_credentials",
-                "client_id", created.require().text("resource/client_id"),
+                "client_id",
+                created.require().text("resource/client_id"),
                 "client_secret",
                 created.body().text("secret"));
     }
@@ -113,9 +114,11 @@ private String origin;
                 .toList();
     }
 
-public boolean isRead(String operation) { return endpoints.get(operation).method() == HttpMethod.GET; }
+    public boolean isRead(String operation) {
+        return endpoints.get(operation).method() == HttpMethod.GET;
+    }
 
-private String template(String operation) {
+    private String template(String operation) {
         return "/"
                 + String.join(
                         "/",
@@ -159,25 +162,42 @@ private String template(String operation) {
         return all;
     }
 
-/** Returns the last few resources, oldest first. */
-public List<Item> newest(Kind kind, String... parent) {
-Reply page = reply(kind.list, send(Actor.OWNER, "GET", path(kind.list, parent) + "?limit=12&order=desc", new byte[0]));
-return isMissing(page) ? List.of() : page.require().items("items").reversed(); }
+    /** Returns the last few resources, oldest first. */
+    public List<Item> newest(Kind kind, String... parent) {
+        Reply page = reply(
+                kind.list, send(Actor.OWNER, "GET", path(kind.list, parent) + "?limit=12&order=desc", new byte[0]));
+        return isMissing(page) ? List.of() : page.require().items("items").reversed();
+    }
 
-private static boolean isMissing(Reply reply) { return reply.status() == 404 || reply.status() == 410; }
+    private static boolean isMissing(Reply reply) {
+        return reply.status() == 404 || reply.status() == 410;
+    }
 
     /** Calls an operation, with the current version of the resource if it needs one. */
     public Reply call(Actor actor, String operation, Map<String, ?> body, String... ids) {
         String path = path(operation, ids);
         String method = endpoints.get(operation).method().name();
         byte[] json = method.equals("GET") || method.equals("DELETE") ? new byte[0] : Json.bytes(body);
-        if (!conditional.contains(operation)) { Reply reply = reply(operation, send(actor, method, path, json)); if (reply.status() != 428) { return reply; } conditional.add(operation); }
-            Reply current = reply(operation, send(Actor.OWNER, "GET", path, new byte[0]));
-            if (!current.accepted()) {
-                current = reply(
-                        operation, send(Actor.OWNER, "GET", path.substring(0, path.lastIndexOf('/')), new byte[0]));
+        if (!conditional.contains(operation)) {
+            Reply reply = reply(operation, send(actor, method, path, json));
+            if (reply.status() != 428) {
+                return reply;
             }
-            return reply(operation, send(actor, method, path, json, "If-Match", "\"" + current.body().json().path("resource_version").asLong(1) + "\""));
+            conditional.add(operation);
+        }
+        Reply current = reply(operation, send(Actor.OWNER, "GET", path, new byte[0]));
+        if (!current.accepted()) {
+            current = reply(operation, send(Actor.OWNER, "GET", path.substring(0, path.lastIndexOf('/')), new byte[0]));
+        }
+        return reply(
+                operation,
+                send(
+                        actor,
+                        method,
+                        path,
+                        json,
+                        "If-Match",
+                        "\"" + current.body().json().path("resource_version").asLong(1) + "\""));
     }
 
     public Item anonymous(String path, Map<String, ?> body) {
@@ -246,7 +266,10 @@ private static boolean isMissing(Reply reply) { return reply.status() == 404 || 
         return new Reply(
                 operation,
                 response.statusCode(),
-                new Item(response.body().length == 0 || response.body()[0] != '{' ? Json.object() : Json.parse(response.body())));
+                new Item(
+                        response.body().length == 0 || response.body()[0] != '{'
+                                ? Json.object()
+                                : Json.parse(response.body())));
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.TreeSet;
  */
 public record AppSpec(int image, Set<Option> options) {
     public static final String STORE_SECRET = "STORE_PASSWORD";
-    
+
     public static final AppSpec FIRST = new AppSpec(1, Set.of(Option.WORKER));
 
     public enum Option {

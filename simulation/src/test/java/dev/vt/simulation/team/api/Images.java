@@ -1,15 +1,15 @@
 package dev.vt.simulation.team.api;
 
-import java.time.Duration;
-import java.time.Instant;
-import dev.vt.simulation.team.lab.Installation;
-import java.util.HashMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vt.kernel.Json;
+import dev.vt.simulation.team.lab.Installation;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -21,17 +21,23 @@ public final class Images {
     private static final int TAR_BLOCK = 512;
     private static final byte[] LAYER = tar("etc/passwd", "root:x:0:0::/:\npostgres:x:999:999::/:\n");
 
-private final Api api; private final Installation installation;
-/** When each image was last pushed, whatever the name of the org was. */
-private final Map<String, Instant> pushed = new HashMap<>();
+    private final Api api;
+    private final Installation installation;
+    /** When each image was last pushed, whatever the name of the org was. */
+    private final Map<String, Instant> pushed = new HashMap<>();
 
-Images(Api api, Installation installation) { this.api = api; this.installation = installation; }
+    Images(Api api, Installation installation) {
+        this.api = api;
+        this.installation = installation;
+    }
 
     /** Returns the reference of an image, after pushing it unless that happened today. The version is also its {@code PG_MAJOR}. */
     public String push(String name, int version) {
         String repository = api.get("orgs.get").text("name") + "/" + name;
         String path = "/v2/" + repository + "/manifests/" + version;
-        if (pushed.getOrDefault(name + version, Instant.MIN).isBefore(installation.now().minus(Duration.ofDays(1)))) { pushed.put(name + version, installation.now());
+        if (pushed.getOrDefault(name + version, Instant.MIN)
+                .isBefore(installation.now().minus(Duration.ofDays(1)))) {
+            pushed.put(name + version, installation.now());
             byte[] config = Json.bytes(Map.of(
                     "os",
                     "linux",

@@ -30,9 +30,11 @@ public record Item(JsonNode json) {
         return json.requiredAt("/" + field).asLong();
     }
 
-public Item item(String field) { return new Item(json.requiredAt("/" + field)); }
+    public Item item(String field) {
+        return new Item(json.requiredAt("/" + field));
+    }
 
-public List<Item> items(String field) {
+    public List<Item> items(String field) {
         return json.requiredAt("/" + field).valueStream().map(Item::new).toList();
     }
 

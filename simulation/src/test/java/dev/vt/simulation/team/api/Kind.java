@@ -35,7 +35,9 @@ public enum Kind {
     GRANT("grants"),
     ROLE("roles"),
     PRINCIPAL("service_principals"),
-    REGISTRY_LOGIN("registry_logins"),  TOKEN("tokens"), TRUST_RULE("trust_rules"),
+    REGISTRY_LOGIN("registry_logins"),
+    TOKEN("tokens"),
+    TRUST_RULE("trust_rules"),
     EXEC("exec_sessions");
 
     public final String parameter;

@@ -1,11 +1,11 @@
 package dev.vt.simulation.team.api;
 
-import dev.vt.eventlog.StoredEvent;
-import java.util.ArrayList;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.Json;
 import dev.vt.simulation.team.lab.Installation;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,20 +18,22 @@ public final class Team implements AutoCloseable {
 
     public final Installation installation;
     public final Api api;
-    public final Images images; public final Listings listings;
-/** The last release of each app, by the id of the app. */
-public final Map<String, AppSpec> sources = new HashMap<>();
+    public final Images images;
+    public final Listings listings;
+    /** The last release of each app, by the id of the app. */
+    public final Map<String, AppSpec> sources = new HashMap<>();
     /** The content of each release that the team created, by its id. */
     public final Map<String, AppSpec> releases = new HashMap<>();
     /** What may have restarted since the last quiet period: ids of nodes, environments, instances and VMs, or {@code ENV/PROCESS}. */
     public final Set<String> disturbed = new HashSet<>();
 
-private long cursor;
+    private long cursor;
 
- public Team(Installation installation) throws IOException {
+    public Team(Installation installation) throws IOException {
         this.installation = installation;
         this.api = new Api(installation);
-        this.listings = new Listings(api); this.images = new Images(api, installation);
+        this.listings = new Listings(api);
+        this.images = new Images(api, installation);
         asOwner(
                 "config.set",
                 configWith(Map.of(
@@ -89,10 +91,17 @@ private long cursor;
                                 "volumes:write"))));
     }
 
-/** Returns the events since the last call. */
-public List<StoredEvent> newEvents() { List<StoredEvent> events = new ArrayList<>();
-for (long head = installation.lastEventId(); cursor < head; cursor = events.getLast().eventId()) { events.addAll(installation.eventsAfter(cursor)); }
-events.forEach(listings::invalidate); return events; }
+    /** Returns the events since the last call. */
+    public List<StoredEvent> newEvents() {
+        List<StoredEvent> events = new ArrayList<>();
+        for (long head = installation.lastEventId();
+                cursor < head;
+                cursor = events.getLast().eventId()) {
+            events.addAll(installation.eventsAfter(cursor));
+        }
+        events.forEach(listings::invalidate);
+        return events;
+    }
 
     /** Calls an operation that must succeed. */
     public Item asOwner(String operation, Map<String, ?> body, String... ids) {

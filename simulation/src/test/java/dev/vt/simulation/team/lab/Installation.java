@@ -12,7 +12,6 @@ import dev.vt.control.server.Catalogue;
 import dev.vt.control.server.ControlPlane;
 import dev.vt.control.server.ServerOptions;
 import dev.vt.control.sites.ansible.AnsibleRunner;
-import dev.vt.eventlog.ProjectionSet;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.identity.ServerAddress;
 import dev.vt.images.DurableFiles;
@@ -42,16 +41,17 @@ public final class Installation implements AutoCloseable {
     /** The longest lifetime of a certificate, which limits how much time can pass. */
     public static final int CERTIFICATE_DAYS = 90;
 
-private static final Catalogue CATALOGUE = Catalogue.of(Path.of("nowhere"));
-public static final List<Endpoint> ENDPOINTS = CATALOGUE.features().stream().flatMap(feature -> feature.endpoints().stream()).toList();
+    private static final Catalogue CATALOGUE = Catalogue.of(Path.of("nowhere"));
+    public static final List<Endpoint> ENDPOINTS = CATALOGUE.features().stream()
+            .flatMap(feature -> feature.endpoints().stream())
+            .toList();
 
-private static final Duration MAX_BUSY = Duration.ofSeconds(30);
+    private static final Duration MAX_BUSY = Duration.ofSeconds(30);
     private static final int MAX_PASSES = 3;
-private static final Duration POLL = Duration.ofMillis(5);
+    private static final Duration POLL = Duration.ofMillis(5);
     /** A plan is sent 50 ms after the event that changed it. */
     private static final Duration PLAN_DELAY = Duration.ofMillis(60);
 
-    
     private static final VirtualThreadSchedulerMXBean THREADS =
             ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
 
@@ -65,8 +65,10 @@ private static final Duration POLL = Duration.ofMillis(5);
     private final MemoryBackups backups = new MemoryBackups();
     private final List<Machine> machines = new ArrayList<>();
     private int httpPort;
-    private int grpcPort; private long seenEventId;
-    private ControlPlane server; private Reconcilers reconcilers;
+    private int grpcPort;
+    private long seenEventId;
+    private ControlPlane server;
+    private Reconcilers reconcilers;
 
     /** Serves plain HTTP until the first restart, because a certificate with the default lifetime has already expired. */
     public Installation() throws IOException {
@@ -94,13 +96,17 @@ private static final Duration POLL = Duration.ofMillis(5);
                 null,
                 clock,
                 RateLimiter.Limits.DEVELOPMENT,
-                new PasswordHash.Cost(64, 1, 1), false));
+                new PasswordHash.Cost(64, 1, 1),
+                false));
         httpPort = server.httpPort();
         grpcPort = server.grpcPort();
-        server.liveness().tick(); reconcilers = new Reconcilers(server, clock);
+        server.liveness().tick();
+        reconcilers = new Reconcilers(server, clock);
     }
 
-    public void restartServer() { reconcilers.close(); server.close();
+    public void restartServer() {
+        reconcilers.close();
+        server.close();
         start(false);
     }
 
@@ -135,8 +141,6 @@ private static final Duration POLL = Duration.ofMillis(5);
         return Files.createDirectories(directory.resolve("store"));
     }
 
-    
-
     public long lastEventId() {
         return server.store().head();
     }
@@ -160,10 +164,18 @@ private static final Duration POLL = Duration.ofMillis(5);
 
     /** Advances the clock between two idle moments, so that a slow machine does not cause simulated timeouts. */
     public void advance(Duration step) {
-        awaitIdle(); clock.advance(step); server.liveness().tick();
-for (int pass = 0; pass < MAX_PASSES; pass++) { long before = lastEventId(); reconcilers.runDue(); awaitIdle(); if (lastEventId() == before) { return; } }
+        awaitIdle();
+        clock.advance(step);
+        server.liveness().tick();
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
+            long before = lastEventId();
+            reconcilers.runDue();
+            awaitIdle();
+            if (lastEventId() == before) {
+                return;
+            }
+        }
     }
-
 
     private void awaitIdle() {
         long now = System.nanoTime();
@@ -175,7 +187,7 @@ for (int pass = 0; pass < MAX_PASSES; pass++) { long before = lastEventId(); rec
                 seenEventId = lastEventId();
                 plansSent = now + PLAN_DELAY.toNanos();
             }
-            boolean idle =  backups.isIdle()
+            boolean idle = backups.isIdle()
                     && THREADS.getMountedVirtualThreadCount() == 0
                     && THREADS.getQueuedVirtualThreadCount() == 0;
             idlePolls = idle ? idlePolls + 1 : 0;
@@ -184,7 +196,8 @@ for (int pass = 0; pass < MAX_PASSES; pass++) { long before = lastEventId(); rec
 
     @Override
     public void close() {
-        reconcilers.close(); machines.forEach(Machine::close);
+        reconcilers.close();
+        machines.forEach(Machine::close);
         server.close();
         registries.close();
         database.close();

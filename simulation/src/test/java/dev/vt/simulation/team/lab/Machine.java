@@ -5,11 +5,11 @@ import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.node.Agent;
 import dev.vt.agent.node.AgentOptions;
 import dev.vt.api.node.Inventory;
-import dev.vt.identity.TrustedAuthorities;
 import dev.vt.identity.CurrentIdentity;
 import dev.vt.identity.MemberFiles;
 import dev.vt.identity.ServerAddress;
 import dev.vt.identity.ServerChannels;
+import dev.vt.identity.TrustedAuthorities;
 import dev.vt.images.DurableFiles;
 import dev.vt.images.ImageLimits;
 import dev.vt.images.client.RegistryClient;
@@ -106,10 +106,16 @@ public final class Machine implements AutoCloseable {
         agent.start();
     }
 
-private static SquashfsBuilder builder() throws IOException {
-try { return SquashfsBuilder.find(SquashfsOptions.standard()); } catch (InterruptedException e) { Thread.currentThread().interrupt(); throw new IOException("interrupted", e); } }
+    private static SquashfsBuilder builder() throws IOException {
+        try {
+            return SquashfsBuilder.find(SquashfsOptions.standard());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
 
-public String id() {
+    public String id() {
         return identity.nodeId();
     }
 
@@ -140,7 +146,8 @@ public String id() {
         try (Stream<Path> data = Files.walk(options.dataDir());
                 Stream<Path> run = Files.walk(options.runDir())) {
             return Stream.concat(data, run)
-                    .filter(file -> !file.startsWith(options.dataDir().resolve("logs")) && !file.startsWith(options.dataDir().resolve("images")))
+                    .filter(file -> !file.startsWith(options.dataDir().resolve("logs"))
+                            && !file.startsWith(options.dataDir().resolve("images")))
                     .filter(file -> file.getFileName().toString().matches("[a-z]+_[0-9a-z]{26}.*"))
                     .toList();
         } catch (UncheckedIOException e) {

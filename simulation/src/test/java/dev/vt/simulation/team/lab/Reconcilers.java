@@ -1,17 +1,18 @@
 package dev.vt.simulation.team.lab;
 
-import java.util.Map;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.server.ControlPlane;
-import org.slf4j.LoggerFactory;
+import dev.vt.eventlog.StoredEvent;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import java.time.Instant;
-import java.util.concurrent.Executors;
-import dev.vt.eventlog.StoredEvent;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.LinkedHashMap;
+import org.slf4j.LoggerFactory;
+
 /**
  * Runs the server's reconcilers when an event wakes them or their period has passed on the simulated clock. The test's
  * thread runs them while time passes. A second thread runs them every few seconds, concurrently with the requests.
@@ -38,10 +39,15 @@ final class Reconcilers implements AutoCloseable {
             try {
                 wake();
                 if (!clock.instant().isBefore(due.get(reconciler))) {
-                    reconciler.reconcile().problems().forEach(problem -> log.info("reconciler={} problem={}", reconciler.name(), problem));
+                    reconciler
+                            .reconcile()
+                            .problems()
+                            .forEach(problem -> log.info("reconciler={} problem={}", reconciler.name(), problem));
                     due.put(reconciler, clock.instant().plus(reconciler.period()));
                 }
-            } catch (RuntimeException e) { log.error("reconciler failed name={}", reconciler.name(), e); }
+            } catch (RuntimeException e) {
+                log.error("reconciler failed name={}", reconciler.name(), e);
+            }
         }
     }
 
@@ -54,5 +60,8 @@ final class Reconcilers implements AutoCloseable {
         }
     }
 
-    @Override public void close() { background.close(); }
+    @Override
+    public void close() {
+        background.close();
+    }
 }

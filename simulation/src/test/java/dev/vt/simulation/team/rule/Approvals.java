@@ -38,7 +38,8 @@ public record Approvals(Team team) {
     }
 
     private boolean isDeploying(String envId) {
-        return team.api.newest(Kind.DEPLOY, envId).stream().anyMatch(deploy -> deploy.is("status", "queued", "rolling"));
+        return team.api.newest(Kind.DEPLOY, envId).stream()
+                .anyMatch(deploy -> deploy.is("status", "queued", "rolling"));
     }
 
     private boolean hasCurrentPlan(Item approval) {

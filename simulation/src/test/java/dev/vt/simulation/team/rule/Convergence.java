@@ -1,8 +1,7 @@
 package dev.vt.simulation.team.rule;
 
-import dev.vt.simulation.team.api.Actor;
-import java.util.Map;
 import dev.vt.runtime.VmState;
+import dev.vt.simulation.team.api.Actor;
 import dev.vt.simulation.team.api.Api;
 import dev.vt.simulation.team.api.AppSpec;
 import dev.vt.simulation.team.api.Item;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,7 +26,10 @@ public record Convergence(Team team) {
 
     /** The problems that follow from the team's choices, or from a lab that has no edge or gossip, and a clock that jumps. */
     private static final Set<String> EXPECTED = Set.of(
-            "route_not_served", "doctor_ports", "images_expiring", "doctor_clocks",
+            "route_not_served",
+            "doctor_ports",
+            "images_expiring",
+            "doctor_clocks",
             "deploy_approval_pending",
             "deploy_approval_overridden",
             "budget_spent",
@@ -35,8 +38,6 @@ public record Convergence(Team team) {
             "instances_failing",
             "instances_blocked",
             "instances_missing");
-
-    
 
     public void await() {
         await("actual state equals desired state", this::gaps);
@@ -94,12 +95,16 @@ public record Convergence(Team team) {
     private boolean hasCause(Item process) {
         AppSpec spec = team.releases.get(process.text("release_id"));
         return (spec != null && spec.has(AppSpec.Option.CRASH) && process.is("process_type", "web"))
-                || process.text("reason_code").startsWith("org_quota_exceeded") || (process.is("reason_code", "volume_locality_no_node") && isInMaintenance());
+                || process.text("reason_code").startsWith("org_quota_exceeded")
+                || (process.is("reason_code", "volume_locality_no_node", "volume_home_node_offline")
+                        && isInMaintenance());
     }
 
-private boolean isInMaintenance() { return team.api.list(Kind.NODE).stream().anyMatch(node -> !node.is("state", "active")); }
+    private boolean isInMaintenance() {
+        return team.api.list(Kind.NODE).stream().anyMatch(node -> !node.is("state", "active"));
+    }
 
-private boolean isListed(String id) {
+    private boolean isListed(String id) {
         return problems().stream()
                 .anyMatch(problem ->
                         problem.is("target/id", id) && !problem.text("code").matches("route_.*|deploy_approval_.*"));
@@ -137,7 +142,7 @@ private boolean isListed(String id) {
             if (instance.is("desired/state", "running")) {
                 allowed.add(placement(instance));
             }
-            if ( instance.is("sleep/state", "", "awake")) {
+            if (instance.is("sleep/state", "", "awake")) {
                 required.add(placement(instance));
             }
         }
@@ -160,15 +165,21 @@ private boolean isListed(String id) {
                 gaps.stream(), required.stream().map(placement -> "is shown as running but does not: " + placement));
     }
 
-private boolean isStarting(VmState vm) { return team.api.call(Actor.OWNER, "instances.get", Map.of(), vm.id()).body().is("desired/state", "running"); }
+    private boolean isStarting(VmState vm) {
+        return team.api
+                .call(Actor.OWNER, "instances.get", Map.of(), vm.id())
+                .body()
+                .is("desired/state", "running");
+    }
 
-private static String placement(Item workload) {
+    private static String placement(Item workload) {
         return workload.id() + " on " + workload.text("node_id");
     }
 
     private Stream<String> unexpectedProblems() {
         return problems().stream()
-                .filter(problem -> !EXPECTED.contains(problem.text("code")) && !problem.is("detail", "its copy was deleted"))
+                .filter(problem ->
+                        !EXPECTED.contains(problem.text("code")) && !problem.is("detail", "its copy was deleted"))
                 .map(problem -> "the team did not cause this: " + problem);
     }
 }

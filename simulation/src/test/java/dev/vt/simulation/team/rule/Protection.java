@@ -1,9 +1,9 @@
 package dev.vt.simulation.team.rule;
 
-import dev.vt.simulation.team.api.AppSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.simulation.team.api.Actor;
+import dev.vt.simulation.team.api.AppSpec;
 import dev.vt.simulation.team.api.Reply;
 import dev.vt.simulation.team.api.Team;
 import dev.vt.simulation.team.api.Violation;
@@ -36,7 +36,6 @@ public final class Protection {
     private final Set<String> deployed = new HashSet<>();
 
     private boolean approvalRequired;
-    
 
     public Protection(Team team) {
         this.team = team;
@@ -47,12 +46,13 @@ public final class Protection {
             return;
         }
         for (StoredEvent event : team.newEvents()) {
-                if (reply.body().is("receipt/request_id", event.requestId())
-                        && !isAllowed(actor, reply.operation(), event)) {
-                    throw violation(actor + " caused " + event.type() + " " + event.payload() + " in "
-                            + event.owner().envId() + " by " + reply);
-                }
-                follow(event); }
+            if (reply.body().is("receipt/request_id", event.requestId())
+                    && !isAllowed(actor, reply.operation(), event)) {
+                throw violation(actor + " caused " + event.type() + " " + event.payload() + " in "
+                        + event.owner().envId() + " by " + reply);
+            }
+            follow(event);
+        }
         switch (reply.operation()) {
             case "org_policy.set" -> approvalRequired = body.equals(Team.policy(true));
             case "deploy_approvals.create" ->
@@ -77,13 +77,18 @@ public final class Protection {
         if (managed.contains(envId)) {
             return operation.startsWith("databases.")
                     || operation.equals("projects.delete_cascade")
-                    || (MAINTENANCE.matcher(event.type()).matches() && (isAdmin(actor) || !event.type().matches("(volume|restore|network_policy|exec_session|task)\\..*")));
+                    || (MAINTENANCE.matcher(event.type()).matches()
+                            && (isAdmin(actor)
+                                    || !event.type()
+                                            .matches("(volume|restore|network_policy|exec_session|task)\\..*")));
         }
         if (!guarded.contains(envId)) {
             return true;
         }
         if (approvalRequired && event.type().equals("deploy.created") && !operation.startsWith("deploy_approvals.")) {
-            return operation.equals("rollbacks.create") && processes(event).stream().allMatch(process -> deployed.contains(process) || !declares(event, process));
+            return operation.equals("rollbacks.create")
+                    && processes(event).stream()
+                            .allMatch(process -> deployed.contains(process) || !declares(event, process));
         }
         JsonNode payload = event.payload();
         return isAdmin(actor)
@@ -96,7 +101,7 @@ public final class Protection {
     }
 
     private void follow(StoredEvent event) {
-        
+
         switch (event.type()) {
             case "env.created", "env.updated" -> {
                 String id = event.aggregate().id();
@@ -114,12 +119,13 @@ public final class Protection {
         }
     }
 
-/** A deploy also names the processes that it removes. */
-private boolean declares(StoredEvent deploy, String process) {
-AppSpec spec = team.releases.get(deploy.payload().required("release_id").asText());
-return spec != null && spec.manifest("").contains("[processes." + process.split("/")[1] + "]"); }
+    /** A deploy also names the processes that it removes. */
+    private boolean declares(StoredEvent deploy, String process) {
+        AppSpec spec = team.releases.get(deploy.payload().required("release_id").asText());
+        return spec != null && spec.manifest("").contains("[processes." + process.split("/")[1] + "]");
+    }
 
-private static List<String> processes(StoredEvent deploy) {
+    private static List<String> processes(StoredEvent deploy) {
         return deploy.payload()
                 .required("process_types")
                 .valueStream()

@@ -69,7 +69,7 @@ public record Teardown(Team team) {
         Stream.of("orphans.list", "ipam.leaks", "preview_policies.list", "running_operations.list")
                 .forEach(list -> left.addAll(api.get(list).items("items")));
         // The registry belongs to the org, and retains the newest image of each repository.
-api.get("usage.get").items("items").stream()
+        api.get("usage.get").items("items").stream()
                 .filter(usage -> usage.number("used") > 0 && !usage.is("dimension", "max_image_bytes"))
                 .forEach(left::add);
         api.list(Kind.DATABASE.list, "&include_deleted=true").stream()
