@@ -133,6 +133,11 @@ final class StreamSender<O> {
         try {
             snapshots.get().ifPresent(stream::send);
         } catch (RuntimeException e) {
+            if (!stream.isOpen()) {
+                // A server that is stopping closes its streams, and then its database.
+                log.debug("snapshot abandoned name={}", name, e);
+                return;
+            }
             log.error("cannot build a snapshot, retrying name={}", name, e);
             synchronized (this) {
                 snapshotAt = System.nanoTime() + RETRY.toNanos();
