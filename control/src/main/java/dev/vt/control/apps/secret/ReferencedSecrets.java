@@ -12,7 +12,7 @@ import dev.vt.manifest.SecretReferences;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Refuses the changes after which a process would refer to a secret that is not set, and so could not start. Pure. */
@@ -27,7 +27,7 @@ public final class ReferencedSecrets {
      */
     public static Optional<Problem> missing(
             Env env, EffectiveManifest manifest, List<String> processes, boolean runsCommand, List<String> keys) {
-        SortedSet<String> missing = new TreeSet<>();
+        Set<String> missing = new TreeSet<>();
         ReleaseCommand command = runsCommand ? manifest.releaseCommand() : null;
         for (ProcessSpec process : manifest.processes().values()) {
             if (processes.contains(process.name())) {

@@ -165,7 +165,7 @@ class GuardMatrixTest {
                 .filter(endpoint -> endpoint.method() != HttpMethod.GET
                         && endpoint.access() instanceof Access.InOrg(String scope)
                         && !scope.startsWith("sites:"))
-                .sorted(Comparator.comparing((Endpoint endpoint) -> last.indexOf(endpoint.operation()))
+                .sorted(Comparator.comparingInt((Endpoint endpoint) -> last.indexOf(endpoint.operation()))
                         .thenComparing(endpoint -> endpoint.method() == HttpMethod.DELETE)
                         .thenComparing(Endpoint::operation))
                 .toList();

@@ -6,6 +6,7 @@ import dev.vt.eventlog.StoredEvent;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,7 +36,7 @@ final class Reconcilers implements AutoCloseable {
     }
 
     synchronized void runDue() {
-        for (Reconciler reconciler : due.keySet()) {
+        for (Reconciler reconciler : List.copyOf(due.keySet())) {
             try {
                 wake();
                 if (!clock.instant().isBefore(due.get(reconciler))) {
