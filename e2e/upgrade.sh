@@ -39,9 +39,9 @@ case $release in
     serves() { on 1 curl -sf -g --max-time 2 --cacert "$home/server/ca.pem" "$api_urls/readyz" -o /dev/null; }
     all_steps() {
       printf '%s\n' build package_layout up populate populate_more
-      [ "$release" = cbc874ef ] || printf '%s\n' populate_shop populate_exports
+      [ "$release" = cbc874ef ] || printf '%s\n' populate_database populate_shop populate_exports
       printf '%s\n' server agent
-      [ "$release" = cbc874ef ] || printf '%s\n' billing audit_export shop project_export
+      [ "$release" = cbc874ef ] || printf '%s\n' billing audit_export shop database project_export
       printf '%s\n' config sites restore_volume restore_vm continuous_backup restore_server restore_store
     }
     ;;

@@ -1,4 +1,4 @@
-# Steps of e2e/upgrade.sh for what release 6be5845c added: sleeping instances, exports and billing.
+# Steps of e2e/upgrade.sh for what release 6be5845c added: managed databases, sleeping instances, exports and billing.
 # shellcheck shell=bash disable=SC2154 # the journey sets the variables
 
 in_shop() { operator exec --app shop --process "$1" --no-tty -- sh -c "$2" </dev/null; }
@@ -23,6 +23,19 @@ hostname = "$1.apps.internal"
 process = "$1"
 port = "http"
 TOML
+}
+
+step_populate_database() {
+  use "$released"
+  build_images postgres17
+  push_images postgres17
+  show 0 postgres create main --project stock "${small[@]}" "${waiting[@]}"
+  expect_within 180 has main .backup.restorable_since
+  # The first row is only in the archived WAL. The second one follows the time that is restored.
+  sql main 'CREATE TABLE orders AS SELECT 1 AS id'
+  sql main 'SELECT clock_timestamp()' >"$home/first-order"
+  sql main 'INSERT INTO orders VALUES (2)'
+  date +%s >"$home/second-order"
 }
 
 # One process receives one of two secrets, and the other one sleeps.
@@ -52,6 +65,7 @@ step_populate_exports() {
   operator audit key >"$home/audit-key"
   operator audit export >"$home/audit.ndjson"
   show 0 export "$home/exported"
+  expect_within 180 restorable_after main "$(cat "$home/second-order")"
   expect_within 120 idle_is '.state == "sleeping"'
   running | tee "$home/running" >&2
 }
@@ -80,6 +94,18 @@ step_shop() {
   expect_equal "$(fetch web note)" awake "the note of the running instance"
   expect_within 30 idle_is '.state == "sleeping"'
   expect_equal "$(fetch idle note)" asleep "the note of the sleeping instance"
+}
+
+step_database() {
+  use "$current"
+  sql main 'INSERT INTO orders VALUES (3)'
+  show 0 postgres restore main --project stock --to "$(cat "$home/first-order")" --as earlier "${waiting[@]}"
+  expect_equal "$(sql earlier 'TABLE orders' | xargs)" 1 "the rows at a time before the upgrade"
+  # This needs the base backup of the release, and the WAL of both versions.
+  show 0 postgres fork main --project stock --as latest "${waiting[@]}"
+  expect_equal "$(sql latest 'TABLE orders ORDER BY id' | xargs)" '1 2 3' "the rows of a fork"
+  remove earlier
+  remove latest
 }
 
 step_project_export() {
