@@ -155,7 +155,6 @@ public final class AppsDomain {
                         secrets,
                         cluster.keys,
                         context.random(),
-                        desired,
                         secretsInUse,
                         result -> cluster.metrics.count(Families.SECRET_SETS, result)),
                 registry);

@@ -1,6 +1,5 @@
 package dev.vt.control.apps.secret;
 
-import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.http.Endpoint;
@@ -37,14 +36,13 @@ public final class SecretFeature implements Feature {
             Secrets secrets,
             KeyWrapper wrapper,
             SecureRandom random,
-            DesiredReleases desired,
             Predicate<String> used,
             Consumer<String> outcomes) {
         this.secrets = secrets;
         SecretVault vault = new SecretVault(state, wrapper);
         SecretWriter writer = new SecretWriter(state, wrapper, random);
-        this.handlers = new SecretHandlers(
-                mutations, system, clock, state, envs, secrets, vault, writer, random, desired, outcomes);
+        this.handlers =
+                new SecretHandlers(mutations, system, clock, state, envs, secrets, vault, writer, random, outcomes);
         this.shredder = new SecretShredder(state, system, secrets, vault, used);
     }
 

@@ -2,7 +2,6 @@ package dev.vt.control.apps.secret;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
@@ -93,7 +92,7 @@ final class SecretHandlers {
     private final SecretVault vault;
     private final SecretWriter writer;
     private final SecureRandom random;
-    private final DesiredReleases desired;
+
     private final Consumer<String> outcomes;
 
     SecretHandlers(
@@ -106,7 +105,6 @@ final class SecretHandlers {
             SecretVault vault,
             SecretWriter writer,
             SecureRandom random,
-            DesiredReleases desired,
             Consumer<String> outcomes) {
         this.mutations = mutations;
         this.system = system;
@@ -117,7 +115,7 @@ final class SecretHandlers {
         this.vault = vault;
         this.writer = writer;
         this.random = random;
-        this.desired = desired;
+
         this.outcomes = outcomes;
     }
 
