@@ -495,6 +495,12 @@ final class ExecHandlers {
 
     private Reply revoke(Call call) {
         ExecSession found = find(call);
+        if (found.owner().envId() instanceof String envId
+                && envProtected.test(call.org().orgId(), envId)
+                && !Protection.mayChange(call.caller(), found.owner())) {
+            throw new ProblemException(Problem.of(
+                    ErrorCode.PROTECTED_ENV, "ending a session in a protected environment needs an admin of the org"));
+        }
         Reply reply = mutations.run(
                 call,
                 draft -> {
