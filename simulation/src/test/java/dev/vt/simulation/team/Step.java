@@ -50,7 +50,7 @@ sealed interface Step {
                 steps.add(next(random, harmless, true));
             }
             steps.add(new Quiet(Duration.ZERO));
-            for (int left = random.nextInt(40, 1400); left > 0; left--) {
+            for (int left = random.nextInt(40, 2600); left > 0; left--) {
                 steps.add(next(random, weighted, false));
             }
             steps.add(new Quiet(Duration.ofHours(REST_HOURS.get(random.nextInt(REST_HOURS.size())))));

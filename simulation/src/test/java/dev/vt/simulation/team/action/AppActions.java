@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.vt.simulation.team.api.AppSpec;
 import dev.vt.simulation.team.api.Kind;
 import dev.vt.simulation.team.api.Reply;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -92,7 +93,8 @@ final class AppActions {
     }
 
     private static Map<String, ?> secret(Turn turn, String key) {
-        return Map.of(key, Map.of("base64", ("value-of-" + turn.name()).getBytes(UTF_8)));
+        return Map.of(
+                key, Map.of("base64", Base64.getEncoder().encodeToString(("value-of-" + turn.name()).getBytes(UTF_8))));
     }
 
     private static String otherEnv(Turn turn) {
