@@ -53,7 +53,10 @@ class TokenHandlersTest {
                 .doesNotContain(made.json().path("secret").asText());
     }
 
-    @Test
+@Test
+void anEmptyNameIsRefused() { assertThat(operator.post(TOKENS, body("apps:read").put("name", "")).code()).isEqualTo("invalid_argument"); }
+
+@Test
     void scopesAreCheckedPerEndpoint() {
         TestClient reader = with(operator.post(TOKENS, body("apps:read")));
         String org = "/v1/orgs/" + server.orgId();
