@@ -141,7 +141,8 @@ final class TokenHandlers {
         Create body = call.body(Create.class);
         Checks checks = new Checks()
                 .required("/name", body.name())
-                .that(!"".equals(body.name()), "/name", "must not be empty").text("/name", body.name(), 64)
+                .that(!"".equals(body.name()), "/name", "must not be empty")
+                .text("/name", body.name(), 64)
                 .required("/scopes", body.scopes());
         Set<String> scopes = new TreeSet<>(Objects.requireNonNullElse(body.scopes(), List.of()));
         checks.that(!scopes.isEmpty(), "/scopes", "must name at least one scope");

@@ -53,10 +53,13 @@ class TokenHandlersTest {
                 .doesNotContain(made.json().path("secret").asText());
     }
 
-@Test
-void anEmptyNameIsRefused() { assertThat(operator.post(TOKENS, body("apps:read").put("name", "")).code()).isEqualTo("invalid_argument"); }
+    @Test
+    void anEmptyNameIsRefused() {
+        assertThat(operator.post(TOKENS, body("apps:read").put("name", "")).code())
+                .isEqualTo("invalid_argument");
+    }
 
-@Test
+    @Test
     void scopesAreCheckedPerEndpoint() {
         TestClient reader = with(operator.post(TOKENS, body("apps:read")));
         String org = "/v1/orgs/" + server.orgId();
