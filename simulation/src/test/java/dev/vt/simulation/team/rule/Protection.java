@@ -42,7 +42,7 @@ public final class Protection {
     }
 
     public void check(Actor actor, Map<String, ?> body, Reply reply) {
-        if (!reply.accepted()) {
+        if (!reply.accepted() || reply.body().is("receipt/status", "unchanged")) {
             return;
         }
         for (StoredEvent event : team.newEvents()) {
