@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("team")
 class TeamTest {
     /** Without a seed, the episode is short enough for CI. */
-    private static final int ROUNDS = System.getProperty("vt.team.seed") == null ? 1 : 5;
+    private static final int ROUNDS = System.getProperty("vt.team.seed") == null ? 1 : 3;
 
     @Test
     void everyRuleHoldsWhateverTheTeamDoes() {

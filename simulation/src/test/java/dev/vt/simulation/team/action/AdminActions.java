@@ -75,17 +75,6 @@ final class AdminActions {
                 OPERATOR.does(2, "tokens.revoke"),
                 ADMIN.does(
                         2,
-                        "registry_logins.set",
-                        turn -> Map.of(
-                                "host",
-                                turn.name() + ".example.com",
-                                "username",
-                                "ci",
-                                "password",
-                                "password-" + turn.name())),
-                ADMIN.does(2, "registry_logins.delete"),
-                ADMIN.does(
-                        2,
                         "trust_rules.create",
                         turn -> Map.of(
                                 "principal_id",

@@ -50,14 +50,14 @@ final class DataActions {
                 ANYONE.does(3, "snapshots.delete"),
                 ANYONE.does(2, "volume_backup_policies.update", turn -> Map.of("keep_last", turn.random.nextInt(1, 4))),
                 transfer(ANYONE.does(2, "backups.create")),
-                transfer(ANYONE.does(3, "backups.verify")),
-                transfer(ANYONE.does(3, "volume_backup_drills.create")),
-                transfer(ANYONE.does(
-                        4,
+                fromBackup(ANYONE.does(1, "backups.verify")),
+                fromBackup(ANYONE.does(1, "volume_backup_drills.create")),
+                fromBackup(ANYONE.does(
+                        1,
                         "restores.create",
                         turn -> Map.of("backup_id", turn.id(Kind.BACKUP), "new_volume_name", turn.name()))),
                 transfer(OPERATOR.does(1, "volumes.move", DataActions::target).restarts(Kind.VOLUME, HOLDER)),
-                transfer(OPERATOR.does(1, "moves.cancel").after(turn -> {
+                transfer(OPERATOR.does(3, "moves.cancel").after(turn -> {
                     turn.create(Kind.VOLUME_MOVE, "volumes.move", target(turn));
                     turn.disturb(turn.pick(Kind.VOLUME).text(HOLDER));
                 })),
@@ -118,6 +118,10 @@ final class DataActions {
     /** Each transfer of a volume hashes a gigabyte, which takes as long as a hundred other operations. */
     private static Action transfer(Action action) {
         return action.after(turn -> turn.skipUnless(turn.chance(8)));
+    }
+
+    private static Action fromBackup(Action action) {
+        return action.on(Kind.VOLUME, volume -> volume.has("recovery/last_backup_id"));
     }
 
     private static Map<String, ?> target(Turn turn) {

@@ -35,7 +35,7 @@ public enum Kind {
     GRANT("grants"),
     ROLE("roles"),
     PRINCIPAL("service_principals"),
-    REGISTRY_LOGIN("registry_logins"),
+
     TOKEN("tokens"),
     TRUST_RULE("trust_rules"),
     EXEC("exec_sessions");

@@ -176,10 +176,18 @@ public record Convergence(Team team) {
         return workload.id() + " on " + workload.text("node_id");
     }
 
+    private boolean isExpected(Item problem) {
+        return EXPECTED.contains(problem.text("code"))
+                // The team may cancel the operation of a drill, or delete its copy.
+                || (problem.text("code").endsWith("_drill_failed")
+                        && problem.text("detail").matches("cancelled|.*deleted.*"))
+                // A disk cannot leave a node that is drained or disabled.
+                || (problem.is("code", "vm_not_scheduled", "database_standby_unavailable") && isInMaintenance());
+    }
+
     private Stream<String> unexpectedProblems() {
         return problems().stream()
-                .filter(problem ->
-                        !EXPECTED.contains(problem.text("code")) && !problem.is("detail", "its copy was deleted"))
+                .filter(problem -> !isExpected(problem))
                 .map(problem -> "the team did not cause this: " + problem);
     }
 }
