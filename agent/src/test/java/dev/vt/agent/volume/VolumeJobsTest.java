@@ -296,6 +296,7 @@ class VolumeJobsTest {
     /** An unresponsive guest delays the snapshot by two seconds and makes it only crash consistent. The VM resumes. */
     @Test
     void aGuestThatDoesNotFreezeIsNotWaitedFor() throws Exception {
+        node.script.guests(_ -> GuestScript.healthy().ignoringFreeze());
         node.start();
         makeVolume();
         Workloads one = Workloads.of("inst_1").mounts(new WorkloadSpec.Mount(A, "/data", false, UUID));

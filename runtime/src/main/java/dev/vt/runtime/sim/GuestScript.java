@@ -18,6 +18,7 @@ import java.util.Set;
  * @param openPorts the ports that accept forwarded connections
  * @param takesIdentity whether it accepts a new identity after a restore
  * @param programs what exec can run besides the built-in commands
+ * @param freezes whether it answers a request to freeze a file system
  */
 public record GuestScript(
         Optional<Duration> hello,
@@ -29,7 +30,8 @@ public record GuestScript(
         Optional<Duration> stop,
         Set<Integer> openPorts,
         boolean takesIdentity,
-        Programs programs) {
+        Programs programs,
+        boolean freezes) {
 
     /** The reason and detail codes of a failed boot. */
     public record Failure(String reason, String detail) {}
@@ -57,7 +59,8 @@ public record GuestScript(
                 Optional.of(Duration.ZERO),
                 Set.of(8080),
                 true,
-                _ -> Optional.empty());
+                _ -> Optional.empty(),
+                true);
     }
 
     public GuestScript silent() {
@@ -71,17 +74,28 @@ public record GuestScript(
                 stop,
                 openPorts,
                 takesIdentity,
-                programs);
+                programs,
+                freezes);
     }
 
     public GuestScript refusingConfig(String message) {
         return new GuestScript(
-                hello, Optional.of(message), start, failure, exit, exitCode, stop, openPorts, takesIdentity, programs);
+                hello,
+                Optional.of(message),
+                start,
+                failure,
+                exit,
+                exitCode,
+                stop,
+                openPorts,
+                takesIdentity,
+                programs,
+                freezes);
     }
 
     public GuestScript startingAfter(Duration delay) {
         return new GuestScript(
-                hello, configError, delay, failure, exit, exitCode, stop, openPorts, takesIdentity, programs);
+                hello, configError, delay, failure, exit, exitCode, stop, openPorts, takesIdentity, programs, freezes);
     }
 
     public GuestScript failing(String reason, String detail) {
@@ -95,12 +109,23 @@ public record GuestScript(
                 stop,
                 openPorts,
                 takesIdentity,
-                programs);
+                programs,
+                freezes);
     }
 
     public GuestScript exitingAfter(Duration delay, int code) {
         return new GuestScript(
-                hello, configError, start, failure, Optional.of(delay), code, stop, openPorts, takesIdentity, programs);
+                hello,
+                configError,
+                start,
+                failure,
+                Optional.of(delay),
+                code,
+                stop,
+                openPorts,
+                takesIdentity,
+                programs,
+                freezes);
     }
 
     public GuestScript ignoringStop() {
@@ -114,20 +139,27 @@ public record GuestScript(
                 Optional.empty(),
                 openPorts,
                 takesIdentity,
-                programs);
+                programs,
+                freezes);
     }
 
     public GuestScript listening(Set<Integer> ports) {
         return new GuestScript(
-                hello, configError, start, failure, exit, exitCode, stop, ports, takesIdentity, programs);
+                hello, configError, start, failure, exit, exitCode, stop, ports, takesIdentity, programs, freezes);
     }
 
     public GuestScript refusingIdentity() {
-        return new GuestScript(hello, configError, start, failure, exit, exitCode, stop, openPorts, false, programs);
+        return new GuestScript(
+                hello, configError, start, failure, exit, exitCode, stop, openPorts, false, programs, freezes);
     }
 
     public GuestScript with(Programs installed) {
         return new GuestScript(
-                hello, configError, start, failure, exit, exitCode, stop, openPorts, takesIdentity, installed);
+                hello, configError, start, failure, exit, exitCode, stop, openPorts, takesIdentity, installed, freezes);
+    }
+
+    public GuestScript ignoringFreeze() {
+        return new GuestScript(
+                hello, configError, start, failure, exit, exitCode, stop, openPorts, takesIdentity, programs, false);
     }
 }

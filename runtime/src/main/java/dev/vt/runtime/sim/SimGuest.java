@@ -259,15 +259,23 @@ final class SimGuest {
                         .put("id", document.path("id").asLong())
                         .put("ok", true)
                         .put("detail", execs.isEmpty() ? "idle" : "session"));
-            case "hold", "fs_freeze", "fs_grow", "listener" ->
-                sendMessage(Json.object()
-                        .put("type", "ack")
-                        .put("id", document.path("id").asLong())
-                        .put("ok", true));
+            case "hold", "fs_grow", "listener" -> acknowledge(document);
+            case "fs_freeze" -> {
+                if (script.freezes()) {
+                    acknowledge(document);
+                }
+            }
             default -> {
                 // Acknowledgements, clock and entropy change nothing here.
             }
         }
+    }
+
+    private void acknowledge(JsonNode request) {
+        sendMessage(Json.object()
+                .put("type", "ack")
+                .put("id", request.path("id").asLong())
+                .put("ok", true));
     }
 
     private void onIdentity(JsonNode document) {
