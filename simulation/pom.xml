@@ -17,6 +17,7 @@
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>agent</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>backup</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>control</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>eventlog</artifactId><scope>test</scope></dependency>

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,9 @@ public record Convergence(Team team) {
             "instances_failing",
             "instances_blocked",
             "instances_missing");
+
+    /** How a backup, drill, move or upgrade fails when a later request of the team interrupts it. */
+    private static final Pattern INTERRUPTED = Pattern.compile("cancelled|was deleted|took precedence|meanwhile");
 
     public void await() {
         await("actual state equals desired state", this::gaps);
@@ -178,9 +182,8 @@ public record Convergence(Team team) {
 
     private boolean isExpected(Item problem) {
         return EXPECTED.contains(problem.text("code"))
-                // The team may cancel the operation of a drill, or delete its copy.
-                || (problem.text("code").endsWith("_drill_failed")
-                        && problem.text("detail").matches("cancelled|.*deleted.*"))
+                || (problem.text("code").endsWith("_failed")
+                        && INTERRUPTED.matcher(problem.text("detail")).find())
                 // A disk cannot leave a node that is drained or disabled.
                 || (problem.is("code", "vm_not_scheduled", "database_standby_unavailable") && isInMaintenance());
     }

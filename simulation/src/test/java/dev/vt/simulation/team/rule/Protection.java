@@ -95,7 +95,7 @@ public final class Protection {
                 || switch (event.type()) {
                     case "env.updated" ->
                         !payload.has("name") && payload.path("protected").asBoolean(true);
-                    case "env.log_redaction_set" -> payload.required("enabled").asBoolean();
+                    case "env.log_redaction_set" -> payload.required("on").asBoolean();
                     default -> UNRESTRICTED.matcher(event.type()).matches();
                 };
     }
