@@ -11,11 +11,17 @@ import org.jdbi.v3.core.Handle;
 
 /** Applies one event of a VM to the rows of its attached disks. It reads the payload directly, because the VM package depends on this one. */
 record AttachedDiskRows(StoredEvent event, Handle tx) {
-    static final Set<String> EVENTS =
-            Set.of("vm.placed", "vm.status_changed", "vm.operation_started", "vm.operation_ended", "vm.restored");
+    static final Set<String> EVENTS = Set.of(
+            "vm.placed",
+            "vm.status_changed",
+            "vm.operation_started",
+            "vm.operation_ended",
+            "vm.restored",
+            "vm_backup.created");
 
     void apply() {
-        Disks.attached(tx, event.aggregate().id()).forEach(this::apply);
+        String vmId = event.type().startsWith("vm.") ? event.aggregate().id() : field("vm_id");
+        Disks.attached(tx, vmId).forEach(this::apply);
     }
 
     private void apply(Disk disk) {
@@ -29,8 +35,8 @@ record AttachedDiskRows(StoredEvent event, Handle tx) {
                 }
             }
             case "vm.operation_started" -> {
-                if (!disk.hasData() && !disk.lost() && !field("kind").equals("restore")) {
-                    set(disk, disk.nodeId(), "reserved");
+                if (!field("kind").equals("restore")) {
+                    reserveIfUnused(disk);
                 }
                 if (!field("node_id").isEmpty()) {
                     set(disk, field("node_id"), "incoming");
@@ -41,8 +47,16 @@ record AttachedDiskRows(StoredEvent event, Handle tx) {
                     nodesWith(disk, "incoming").forEach(nodeId -> set(disk, nodeId, "obsolete"));
                 }
             }
+            case "vm_backup.created" -> reserveIfUnused(disk);
             case "vm.restored" -> restored(disk, Instant.parse(field("data_time")));
             default -> throw new IllegalStateException("not handled: " + event.type());
+        }
+    }
+
+    /** A node creates the device of an unused disk before it copies that disk, even if the VM is stopped. */
+    private void reserveIfUnused(Disk disk) {
+        if (!disk.hasData() && !disk.lost()) {
+            set(disk, disk.nodeId(), "reserved");
         }
     }
 

@@ -49,7 +49,7 @@ public final class DiskProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 1;
+        return 2;
     }
 
     @Override

@@ -103,6 +103,29 @@ class DisksAndPoolsTest {
     }
 
     @Test
+    void aDiskThatOnlyABackupHasUsedIsDeletedOnItsNode() {
+        ObjectNode config = Json.object();
+        config.putObject("document").putObject("backup").putArray("stores").add("main=dir:/srv/vt-backups");
+        assertThat(server.operator()
+                        .ifMatch(0)
+                        .put("/v1/cluster/config", config)
+                        .status())
+                .isEqualTo(200);
+        String vm = vm("idle");
+        attach(disk("home", second), vm);
+        run(vm, "start", "running");
+        run(vm, "stop", "stopped");
+        String blank = disk("blank", second);
+        attach(blank, vm);
+        assertThat(post("/v1/vms/" + vm + "/backups", null).status()).isEqualTo(202);
+
+        post("/v1/disks/" + blank + "/detach", null);
+        assertThat(server.operator().delete("/v1/disks/" + blank).status()).isEqualTo(200);
+
+        await("deleted on the node", () -> obsolete(second).contains(blank));
+    }
+
+    @Test
     void aCloneGetsCopiesAndASnapshotHoldsItsDisks() {
         String vm = vm("web");
         String files = disk("files", second);
