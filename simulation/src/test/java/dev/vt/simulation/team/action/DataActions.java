@@ -121,7 +121,8 @@ final class DataActions {
     }
 
     private static Action fromBackup(Action action) {
-        return action.on(Kind.VOLUME, volume -> volume.has("recovery/last_backup_id"));
+        return action.on(Kind.VOLUME, volume -> volume.has("recovery/last_backup_id"))
+                .rarely();
     }
 
     private static Map<String, ?> target(Turn turn) {
