@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @SuppressWarnings("NullAway.Init")
 class PreviewLifecycleTest {
     @RegisterExtension
-    static final TestServer server = new TestServer();
+    final TestServer server = new TestServer();
 
     private static final String MANIFEST = Shop.MANIFEST + "kind = \"http\"\n";
 
