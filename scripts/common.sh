@@ -3,6 +3,9 @@
 say() { printf '%s\n' "$*" >&2; }
 die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
+# shellcheck source=scripts/fixtures.sh
+source "${BASH_SOURCE[0]%/*}/fixtures.sh"
+
 # Runs a command as root: directly, or by sudo.
 as_root() {
   if [ "$(id -u)" = 0 ]; then "$@"; else
