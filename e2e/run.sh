@@ -25,6 +25,7 @@ if [ "$(ip netns identify)" != "$(host 1)" ]; then
 fi
 
 source e2e/lib/assert.sh
+source e2e/lib/steps.sh
 source e2e/steps.sh
 
 steps=("$@")
@@ -71,17 +72,13 @@ trap finish EXIT
 
 [ "${steps[0]}" = up ] || start_killer
 for step in "${steps[@]}"; do
-  began=$(date +%s)
-  say "== $step"
   # What must not be disturbed: the first start, the search in what all said, the comparison of all servers, and the last stop.
   case "$step" in canary | verify | down_up) stop_killer ;; esac
-  "step_$step"
+  run_step "$step"
   [ "$step" != up ] || start_killer
-  say "   ok, $(($(date +%s) - began)) s"
-  passed=$((passed + 1))
 done
 if [ -n "${VT_E2E_KILL_EVERY:-}" ]; then
   [ -s "$work/killed" ] || fail "no server was killed"
   say "   servers killed: $(wc -l < "$work/killed")"
 fi
-echo "e2e: $passed passed, 0 failed"
+echo "e2e: passed"

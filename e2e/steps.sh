@@ -63,7 +63,8 @@ step_deploy_v2_under_load() {
   wait $load
   rm "$work/stop"
   say "   requests during the deploy: $(grep -c ok "$work/load") ok, $(grep -c failed "$work/load" || true) failed"
-  ! grep -q failed "$work/load" || fail "requests failed during a rolling deploy"
+  expect_text "$work/load" ok
+  expect_no_text "$work/load" failed
 }
 
 step_rollback() {
@@ -76,13 +77,13 @@ step_secrets() {
   before=$(instance_ids)
   printf 'correct horse battery staple' > "$work/secret"
   expect_exit 0 vt_dev secrets set "DATABASE_URL=@$work/secret" "${target[@]}"
-  ! grep -q 'correct horse' "$work/out" "$work/err" || fail "the value was printed"
+  expect_no_match 'correct horse' "$work/out" "$work/err"
   expect_within 120 prints 'secrets DATABASE_URL' body
   expect_within 60 ready_is 1
   [ "$(instance_ids)" != "$before" ] || fail "the instance was not replaced by one with the new file"
   expect_exit 2 vt_dev secrets set DATABASE_URL=plain "${target[@]}"
   # SE11: the value is in no log and no table.
-  ! grep -rqa 'correct horse' "$state_dir/logs" || fail "the value stands in a log"
+  expect_no_match -rla 'correct horse' "$state_dir/logs"
 }
 
 step_scale() {
@@ -237,7 +238,7 @@ step_s3() {
   printf %s $key > "$work/key"
   expect_exit 0 vt_dev secrets set "COLD_ACCESS_KEY_ID=@$work/id" "COLD_SECRET_ACCESS_KEY=@$work/key" --org dev --project sample --app stores --env prod --yes
   back_up_and_restore "cold=s3:$url/vt-backups/prod $env"
-  ! grep -rl $key "$state_dir/logs" || fail "a log has the store's key"
+  expect_no_match -rl $key "$state_dir/logs"
   kill $server
   wait $server || [ $? = 143 ] || fail "the store did not end by SIGTERM"
   rm -f /tmp/seaweedfs-*{18433,18488}.sock /tmp/seaweedfs-*{28433,28488}.sock
@@ -272,7 +273,7 @@ drill() { # BACKUP
   expect_exit 0 vt_dev wait restore "$restore" --org dev --for succeeded --wait-timeout 3m
   expect_within 30 freed "$made"
 }
-freed() { [ -z "$(find "$state_dir/agent" -name "*$1*")" ]; }
+freed() { local files; files=$(find "$state_dir/agent" -name "*$1*") && [ -z "$files" ]; }
 
 # first_vm BLOCK: runs the code block after <!-- e2e: BLOCK --> in the manual, with the sample image.
 first_vm() {
@@ -300,7 +301,7 @@ step_vm() {
 
 step_refusals() {
   local before
-  before=$(vt_dev status "${target[@]}" --json | md5sum)
+  before=$(boot_ids)
   cp samples/hello/vt.toml "$work/vt.toml"
   # Unknown key: line, column and the nearest key, before anything is sent.
   sed 's/^memory = /memroy = /' samples/hello/vt.toml > "$work/unknown.toml"
@@ -319,6 +320,7 @@ step_refusals() {
   expect_exit 5 vt_dev routes create --org dev --project sample --app hello --env other --hostname hello.localhost.localdomain \
     --port 8443 --process web --target-port 8443
   expect_text "$work/err" 'hostname_taken'
+  expect_equal "$(boot_ids)" "$before" "the instances after refused changes"
   # A broken image: the deploy fails, what ran before goes on.
   sed 's|command = \["/hello"\]|command = ["/hello", "fail"]|' samples/hello/vt.toml |
     sed 's/^\[processes.web.health\]/[processes.web.deploy]\nstartup_timeout_seconds = 20\nprogress_timeout_seconds = 60\n\n[processes.web.health]/' > "$work/fail.toml"
@@ -327,7 +329,6 @@ step_refusals() {
   version_is 1 || fail "the old instance does not serve any more after a failed deploy"
   expect_exit 0 vt_dev rollback "${target[@]}" --wait --wait-timeout 5m --yes
   expect_within 60 ready_is 1
-  : "$before"
 }
 
 # SE11, SE12: what happens to values in their life, and then a search wherever they must not be. The workload prints them all, too.
@@ -372,7 +373,7 @@ step_canary() {
   expect_exit 0 vt_dev scale web=0 "${target[@]}" --yes
 }
 
-# EX8, by name only: a gigabyte each way, whole, in memory that does not grow with it.
+# A gigabyte each way, whole, in memory that does not grow with it.
 step_exec_gigabyte() {
   local id bytes=$((1 << 30)) name pid before after want
   id=$(instance_ids | head -n 1)
@@ -452,8 +453,9 @@ step_verify() {
 
 step_down_up() {
   local began
+  expect_exit 0 body
   scripts/down.sh
-  ! body > /dev/null 2>&1 || fail "something still answers after down"
+  expect_exit 7 body # connection refused
   if [ -f "$work/share-1" ]; then
     rm "$state_dir/server/master.key"
     expect_exit 5 ./vt server run --data-dir "$state_dir/server"

@@ -1,6 +1,5 @@
 # Assertions of the end-to-end steps: each says what it wanted and what it got, and ends the run.
 
-passed=0
 work=$(mktemp -d)
 
 fail() { say "FAILED: $*"; exit 1; }
@@ -17,6 +16,24 @@ expect_exit() {
 expect_text() {
   grep -Eq -- "$2" "$1" || { cat "$1" >&2; fail "no match for '$2' in $1"; }
 }
+
+# expect_refusal CODE PATTERN COMMAND...: the command fails in exactly this way.
+expect_refusal() {
+  expect_exit "$1" "${@:3}"
+  cat "$work/err" "$work/out" > "$work/refusal"
+  expect_text "$work/refusal" "$2"
+}
+
+# expect_no_match GREP_ARGUMENT...: a file that is missing or unreadable fails the check too.
+expect_no_match() {
+  local status=0
+  grep "$@" >&2 || status=$?
+  [ $status != 0 ] || fail "'grep $*' found a match"
+  [ $status = 1 ] || fail "'grep $*' could not search"
+}
+
+# expect_no_text FILE PATTERN
+expect_no_text() { expect_no_match -E -- "$2" "$1"; }
 
 # expect_within SECONDS COMMAND...
 expect_within() {

@@ -2,6 +2,8 @@
 # Sourced after common.sh, assert.sh and hosts.sh; needs root. Wants $nodes and $edges, and then nodes_begin NAME.
 # The server runs in production mode, with TLS from the cluster's CA. Set $client_host to run the client on another host.
 
+source e2e/lib/steps.sh
+
 vt_program=$PWD/vt
 client_host=1
 registry='[fd99::1]:8440' # the API, and the built-in registry
@@ -24,11 +26,12 @@ nodes_end() {
   if [ $status -ne 0 ]; then
     for log in "$home"/*.log; do say "-- $log"; tail -n "${VT_E2E_TAIL:-15}" "$log" >&2; done
   fi
-  if [ "${VT_E2E_KEEP:-no}" = no ]; then
+  if ! keeps_hosts $status; then
     for role in "$home"/*.pid; do stop_role TERM "$(basename "$role" .pid)"; done
-    for n in "${nodes[@]}"; do
+    for n in $(seq "$hosts_count"); do
       [ ! -d "$home/agent-$n" ] || stop_vms "$n" || { cat "$home/stop.log" >&2; say "FAILED: the VMs of node $n were not stopped"; status=1; }
     done
+    lab_down
     hosts_down
     find /sys/fs/cgroup -depth -type d -path "*/vt-vms-vtw$tag*" -exec rmdir {} + || status=1
     if compgen -G "/var/run/wireguard/vtw$tag*" >/dev/null; then say "FAILED: WireGuard devices are left"; status=1; fi
@@ -36,6 +39,7 @@ nodes_end() {
     rm -rf --one-file-system "$home" "$run" "$work"
   else
     say "kept: VT_E2E_HOME=$home VT_E2E_RUN=$run"
+    rm -rf "$work"
   fi
   exit $status
 }
@@ -56,26 +60,46 @@ vm_pids() {
 
 # run_steps NAME [STEP...]: all steps in order, or the named ones.
 run_steps() {
-  local name=$1 steps=("${@:2}") step began
-  [ ${#steps[@]} -gt 0 ] || mapfile -t steps < <(all_steps)
+  local journey_steps=("${@:2}")
+  [ ${#journey_steps[@]} -gt 0 ] || mapfile -t journey_steps < <(all_steps)
   trap nodes_end EXIT
-  for step in "${steps[@]}"; do
-    began=$(date +%s)
-    say "== $step"
-    "step_$step"
-    say "   ok, $(($(date +%s) - began)) s"
-  done
-  echo "$name: passed"
+  touch "$home/.hosts"
+  before_steps
+  run_named_steps "${journey_steps[@]}"
+  after_steps
+  echo "$1: passed"
 }
+# A lab replaces these.
+before_steps() { :; }
+after_steps() { :; }
+lab_down() { :; }
 
 # role NAME HOST COMMAND...: a role of vt in a host, its log beside the others.
 role() {
   local name=$1 n=$2
   shift 2
+  if [ -n "${reuse_roles:-}" ] && role_runs "$name"; then
+    [ "$(printf '%s\n' "$n" "$@")" != "$(cat "$home/$name.command")" ] || return 0
+    stop_role TERM "$name"
+  fi
+  printf '%s\n' "$n" "$@" >"$home/$name.command"
   # The process itself, not a shell that waits for it: it is told to stop by its number.
   (as_node "$n" "$vt_program" "$@") >>"$home/$name.log" 2>&1 &
   echo $! >"$home/$name.pid"
   disown || true # nobody wants to read how it ended
+}
+role_runs() { [ -f "$home/$1.pid" ] && kill -0 "$(cat "$home/$1.pid")" 2>/dev/null; }
+# start_role_again NAME: with its last command line.
+start_role_again() {
+  local command
+  mapfile -t command <"$home/$1.command"
+  role "$1" "${command[@]}"
+}
+# start_background NAME HOST COMMAND...: another program, which stop_role can stop too.
+start_background() {
+  ip netns exec "$(host "$2")" "${@:3}" >>"$home/$1.log" 2>&1 &
+  echo $! >"$home/$1.pid"
+  disown
 }
 # stop_role SIGNAL NAME: and waits for its end; fine if it has ended.
 stop_role() {
@@ -121,7 +145,15 @@ skopeo_push() {
 }
 
 serves() { on "$client_host" curl -sf -g --max-time 2 --cacert "$home/server/ca.pem" "https://$registry/healthz" -o /dev/null; }
-online() { [ "$(operator nodes list --json | jq '[.items[] | select(.health == "online")] | length')" = "$1" ]; }
+# api PATH: a GET as the owner, from the first server that answers. Waits use it, because it starts no JVM.
+api() {
+  local url
+  for url in ${api_urls//,/ }; do
+    if on "$client_host" curl -sfg --connect-timeout 3 --max-time 10 --cacert "$home/ca.pem" -H "@$home/api-header" "$url$1"; then return 0; fi
+  done
+  return 1
+}
+online() { [ "$(api /v1/nodes | jq '[.items[] | select(.health == "online")] | length')" = "$1" ]; }
 
 # The hosts, a server, its operator signed in, nodes and edges that joined.
 cluster_up() {
@@ -131,26 +163,40 @@ cluster_up() {
   join_all
 }
 join_all() {
-  operator auth login --bootstrap-code-file "$home/server/bootstrap-code" --email owner@example.com --org dev >/dev/null
+  sign_in
   join_machines
 }
-join_machines() {
+sign_in() {
+  operator auth login --bootstrap-code-file "$home/server/bootstrap-code" --email owner@example.com --org dev >/dev/null
+  prepare_api
+}
+prepare_api() {
+  cp "$home/server/ca.pem" "$home/ca.pem"
+  operator auth tokens create watcher --format ids >"$home/api-token"
+  echo "Authorization: Bearer $(cat "$home/api-token")" >"$home/api-header"
   # The scripts poll the API far more often than users do.
   operator config set limits.reads_per_minute=60000 limits.writes_per_minute=6000 >/dev/null
-  local n
+}
+# enroll ROLE KIND HOST [FLAG...]: unless an earlier journey has enrolled it.
+enroll() {
+  [ ! -d "$home/$1-$3" ] || [ ! -f "$home/$1-$3.command" ] || return 0
+  operator tokens create --kind "$2" --format ids >"$home/token"
+  on "$3" "$vt_program" "$1" enroll --data-dir "$home/$1-$3" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
+    --token-file "$home/token" --name "$2-$3" "${@:4}" >&2
+}
+# A role that already runs with the same flags is left alone.
+join_machines() {
+  local n addresses reuse_roles=yes
+  [ -f "$home/api-header" ] || prepare_api
   for n in "${nodes[@]}"; do
-    operator tokens create --kind node --format ids >"$home/token"
-    on "$n" "$vt_program" agent enroll --data-dir "$home/agent-$n" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
-      --token-file "$home/token" --name "node-$n" >&2
+    enroll agent node "$n"
     mkdir -p "$run/$n"
     start_agent "$n"
   done
   for n in "${edges[@]}"; do
-    operator tokens create --kind edge --format ids >"$home/token"
-    local addresses=(--address "fd99::$n")
+    addresses=(--address "fd99::$n")
     [ "${hosts_ipv4:-no}" = no ] || addresses+=(--address "192.0.2.$n")
-    on "$n" "$vt_program" edge enroll --data-dir "$home/edge-$n" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
-      --token-file "$home/token" --name "edge-$n" "${addresses[@]}" >&2
+    enroll edge edge "$n" "${addresses[@]}"
     start_edge "$n"
   done
   expect_within 600 online "${nodes_online:-${#nodes[@]}}"
