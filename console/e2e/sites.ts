@@ -6,7 +6,7 @@ import { required, server, shellStep } from './installation';
 import { inspect, step, violations } from './report';
 
 const ORG = '/orgs/dev';
-const SITE = `${ORG}/sites/shop`;
+const SITE = `${ORG}/sites/corner`;
 const PREVIEW_DOMAIN = 'preview.example.test';
 const JOB_TIMEOUT_MS = 600_000;
 
@@ -40,10 +40,13 @@ async function settings() {
 }
 
 async function create() {
-  await page.goto(`${ORG}/sites`);
+  await page.goto('/orgs/empty/sites');
+  await page.getByText('No sites', { exact: true }).waitFor();
   await inspect(page, 'sites-empty');
+  await page.goto(`${ORG}/sites`);
+  await link(page, 'web1').first().waitFor();
   await button(page, 'Create site').click();
-  await dialog.getByLabel('Name', { exact: true }).fill('shop');
+  await dialog.getByLabel('Name', { exact: true }).fill('corner');
   await dialog.getByLabel('Title').fill('Corner Shop');
   await inspect(page, 'create-site');
   await button(dialog, 'Create site').click();
@@ -76,7 +79,7 @@ async function promote() {
     .filter({ hasText: /promotion is blocked.*ads\.txt/ })
     .waitFor();
   await inspect(page, 'promotion-blocked');
-  await page.getByRole('group', { name: 'Keep as it is in shop' }).getByLabel('file/ads.txt').check();
+  await page.getByRole('group', { name: 'Keep as it is in corner' }).getByLabel('file/ads.txt').check();
   await guards.getByText('Files: passed').waitFor();
   await button(page, 'Promote').click();
   await jobSucceeds();
@@ -112,14 +115,14 @@ async function pages() {
   }
 
   await page.keyboard.press('Control+k');
-  await dialog.getByRole('combobox').fill('shop');
-  await dialog.getByRole('option', { name: /^shop http/ }).click();
-  await heading('shop');
+  await dialog.getByRole('combobox').fill('corner');
+  await dialog.getByRole('option', { name: /^corner http/ }).click();
+  await heading('corner');
   await inspect(page, 'site');
 
   await link(page, 'production').click();
   const tabs = {
-    Releases: 'Promote: code of shop/staging',
+    Releases: 'Promote: code of corner/staging',
     Updates: 'Available updates',
     Backups: 'Completed',
     Domains: 'No domains',

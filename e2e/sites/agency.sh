@@ -1,5 +1,5 @@
 # Steps of e2e/sites.sh: the site "agency", which comes from an Apache host with protected files, salts, latin1 tables and busy plugins.
-# shellcheck shell=bash disable=SC2154,SC2016 # e2e/sites.sh sets the variables; inner shells and PHP code are in single quotes
+# shellcheck shell=bash disable=SC2154,SC2016 # the lab sets the variables; inner shells and PHP code are in single quotes
 
 # as_site_user ROOT COMMAND...: runs in the web root, as an SSH session would.
 as_site_user() { on_site_host sh -ec 'cd "$1/current"; user=$(stat -c %G "$1"); shift; runuser -u "$user" -- "$@"' sh "$@"; }
@@ -36,8 +36,8 @@ SQL
   for named in account/access-logs WP_CACHE '\.htaccess: php_value is ignored \(line 2\)' 'DB_CHARSET is latin1' 'question marks'; do
     expect_text "$work/all" "warning.*$named"
   done
-  ! grep -qF -e abc-123 -e '$alt' "$work/all" "$home/server.log" || fail "a secret of wp-config.php was logged"
-  url=$(site_field agency .url)
+  expect_no_match -F -e abc-123 -e '$alt' "$work/all" "$home/server.log"
+  url=$(env_field agency .url)
   expect_old_settings "$url"
   expect_redirect "$url/offer?a=1" "$url/sale?a=1"
   expect_response 401 --user ann:wrong "$url/wp-content/uploads/board/a.txt"
@@ -47,7 +47,7 @@ SQL
 
 step_private_content() {
   local url root path
-  url=$(site_field agency .url) root=$(data_root agency)
+  url=$(env_field agency .url) root=$(data_root agency)
   show 0 sites configure agency --page-cache on --persistent-dir invoices --wait
   for path in '' members members flushed flushed; do expect_response '200 MISS' "$url/$path"; done
   expect_response '200 HIT' "$url/"
@@ -70,7 +70,7 @@ step_private_content() {
   prints 'nginx: master' on_site_host systemctl status nginx || fail "root does not see nginx"
   as_site_user "$root" sh -c 'ps -eo args; systemctl status nginx || true' >"$work/out" 2>&1
   expect_text "$work/out" '^ps -eo args'
-  ! grep 'nginx: master' "$work/out" || fail "a site's user sees the command lines of others"
+  expect_no_text "$work/out" 'nginx: master'
 }
 
 step_inert_copy() {
@@ -81,7 +81,7 @@ step_inert_copy() {
   live=$(data_root agency)
   show 0 sites envs create agency/staging --wait
   show 0 sites configure agency/staging --basic-auth off --wait
-  copy=$(data_root agency/staging) url=$(site_field agency/staging .url)
+  copy=$(data_root agency/staging) url=$(env_field agency/staging .url)
   expect_old_settings "$url"
   expect_response 200 "$url/wp-content/gallery/a.txt"
   expect_response 403 "$url/wp-cron.php"
@@ -95,7 +95,7 @@ step_inert_copy() {
 
   as_site_user "$copy" sh -ec 'echo new >new.txt; mkdir invoices; echo test >invoices/1.txt'
   show 0 sites drift agency/staging
-  url=$(site_field agency .url)
+  url=$(env_field agency .url)
   expect_old_settings "$url"
   as_site_user "$live" sh -ec 'mkdir invoices; echo real >invoices/1.txt'
   show 0 sites promote agency/staging --backup --wait
@@ -109,7 +109,7 @@ step_recovery() {
   show 0 sites delete agency --skip-backup --yes --wait
   show 0 sites create agency --wait
   show 0 sites backups restore "$backup" --to agency --skip-backup --yes --wait
-  url=$(site_field agency .url)
+  url=$(env_field agency .url)
   expect_old_settings "$url"
   expect_equal "$(visit "$url/invoices/1.txt" "$url/wp-content/gallery/a.txt" | xargs)" 'real photo' "the persistent directories"
   expect_response 401 "$url/wp-content/uploads/board/a.txt"
@@ -117,7 +117,7 @@ step_recovery() {
 
 step_trusted_proxy() {
   local url proxy=192.0.2.$client_host visitor=(--header 'X-Forwarded-For: 198.51.100.1, 198.51.100.7')
-  url=$(site_field agency .url)
+  url=$(env_field agency .url)
   expect_equal "$(visit "${visitor[@]}" "$url/?address")" "$proxy" "the address from a proxy that is not trusted"
   show 0 sites settings set --trusted-proxy "$proxy"
   expect_within 300 no_unfinished_job

@@ -1,7 +1,7 @@
 # Steps of e2e/sites.sh: backups, restore and import.
-# shellcheck shell=bash disable=SC2154 # e2e/sites.sh sets the variables
+# shellcheck shell=bash disable=SC2154 # the lab sets the variables
 
-data_root() { echo "/srv/vt/$(site_field "$1" .id)"; }
+data_root() { echo "/srv/vt/$(env_field "$1" .id)"; }
 
 # data_sql ROOT STATEMENT: runs as the environment's database user.
 data_sql() {
@@ -26,7 +26,7 @@ data_state() {
 
 step_backup_and_restore() {
   local shop staging backup url
-  shop=$(data_root shop) staging=$(data_root shop/staging) url=$(site_field shop .url)
+  shop=$(data_root shop) staging=$(data_root shop/staging) url=$(env_field shop .url)
   on_site_host rm -f "$shop/shared/uploads/after.txt"
   data_sql "$shop" "DELETE FROM wp_comments WHERE comment_content = 'later'"
   data_upload "$shop" before.txt before
@@ -37,7 +37,9 @@ step_backup_and_restore() {
   show 0 sites backups download "$backup" --file "$home/backup.tar" --overwrite
   expect_equal "$(sha256sum <"$home/backup.tar" | cut -c1-64)" "$(operator sites backups list shop --json | jq -r ".items[] | select(.id == \"$backup\").sha256")" checksum
   expect_equal "$(tar -xOf "$home/backup.tar" wordpress/wp-content/uploads/before.txt)" before "the upload in the archive"
-  ! grep -rqa e2e_link "$home/server/site-backups" || fail "the store is not encrypted"
+  prints . find "$home/server/site-backups" -type f || fail "the store is empty"
+  expect_exit 0 grep -qa e2e_link "$home/backup.tar"
+  expect_no_match -rqa e2e_link "$home/server/site-backups"
   expect_exit 0 operator sites db export shop --file -
   expect_text "$work/out" "'e2e_link','s:[0-9]+:.*🧀"
 
@@ -49,11 +51,11 @@ step_backup_and_restore() {
   expect_text "$work/out" 'previous content is in backup sbak_'
   expect_equal "$(data_sql "$shop" "SELECT COUNT(*) FROM wp_comments WHERE comment_content = 'later'")" 0 "the later comment"
   expect_exit 0 visit --fail "$url/wp-content/uploads/before.txt"
-  expect_exit 22 visit --fail "$url/wp-content/uploads/after.txt"
+  expect_refusal 22 'error: 404' visit --fail "$url/wp-content/uploads/after.txt"
 
   # The newest full backup is the one that the restore took first, so it has what the restore discarded.
   show 0 sites backups restore shop --to shop/staging --skip-backup --yes --wait
-  url=$(site_field shop/staging .url)
+  url=$(env_field shop/staging .url)
   expect_equal "$(data_sql "$staging" "SELECT option_value FROM wp_options WHERE option_name = 'e2e_link'")" "s:$((${#url} + 5)):\"$url/🧀\";" "the rewritten option"
   expect_equal "$(on_site_host cat "$staging/shared/uploads/after.txt")" after "the upload from the safety backup"
   show 0 sites backups schedule shop --frequency weekly --retention-days 7
@@ -77,12 +79,13 @@ step_import() {
   show 0 sites create legacy --wait
   show 0 sites import legacy "$home/legacy.zip" --yes --wait
   expect_text "$work/all" 'lacks 1 of the media library.*2024/lost.jpg'
-  root=$(data_root legacy) url=$(site_field legacy .url)
+  root=$(data_root legacy) url=$(env_field legacy .url)
   expect_exit 0 visit --fail --location "$url/?p=10"
   expect_text "$work/out" 'Käserei'
   expect_text "$work/out" "href=\"$url/about/\".*USE legacy; DEFINER=root@localhost COLLATE utf8mb4_0900_ai_ci"
   expect_exit 0 visit --fail "$url/wp-content/uploads/2024/present.txt"
-  expect_equal "$(on_site_host find "$root/current/" -name legacy.sql -o -name object-cache.php)" "" "files of the old host"
+  expect_exit 0 on_site_host find "$root/current/" -name legacy.sql -o -name object-cache.php
+  expect_equal "$(<"$work/out")" "" "files of the old host"
   expect_equal "$(data_sql "$root" 'SELECT guid FROM old7_posts WHERE ID = 10')" 'https://legacy.example.test/?p=10' guid
   expect_equal "$(data_sql "$root" "SELECT JSON_VALUE(body, '\$.url') FROM old7_notes, old7_titles WHERE post_title = 'Imported'")" "$url/n" "JSON column"
 
@@ -95,7 +98,7 @@ step_import() {
 
 step_bad_imports() {
   local root url before
-  root=$(data_root legacy) url=$(site_field legacy .url)
+  root=$(data_root legacy) url=$(env_field legacy .url)
   before=$(data_state "$root")
   # refused PATTERN FILE...
   refused() {

@@ -1,10 +1,10 @@
 # Steps of e2e/sites.sh: updates, deploys and rollbacks. All but step_update use a site of their own, lab, which step_deploy creates.
-# shellcheck shell=bash disable=SC2154 # e2e/sites.sh sets the variables
+# shellcheck shell=bash disable=SC2154 # the lab sets the variables
 
 max_broken_seconds=15
 
 current_release() { site_field "$1" .current_release_id; }
-lab_root() { echo "/srv/vt/$(site_field lab .id)"; }
+lab_root() { echo "/srv/vt/$(env_field lab .id)"; }
 lab_sql() { on_site_host mariadb -N "$(on_site_host stat -c %U "$1/home")" -e "$2"; }
 
 # pack_fault CODE: writes $work/code.tar, a wp-content with the ledger plugin and one more must-use plugin.
@@ -46,7 +46,7 @@ step_update() {
   expect_text "$work/all" 'started a write pause'
   expect_text "$work/out" "wordpress to $core, akismet to $akismet"
   show 0 sites updates shop/staging
-  ! grep -Eq 'wordpress|akismet' "$work/out" || fail "the updates are still offered"
+  expect_no_text "$work/out" 'wordpress|akismet'
   show 0 sites releases shop/staging
   expect_text "$work/out" "update +current +healthy +wordpress 6\.1"
 }
@@ -55,7 +55,7 @@ step_deploy() {
   local url root repository=ssh://admin@localhost/home/admin/lab
   show 0 sites create lab --wait
   show 0 sites configure lab --php-max-execution 30 --health-path '/?checkout=1' --wait
-  url=$(site_field lab .url) root=$(lab_root)
+  url=$(env_field lab .url) root=$(lab_root)
 
   pack_fault ''
   head -c 600 "$work/code.tar" >"$work/truncated.tar"
@@ -84,7 +84,7 @@ step_deploy() {
 
 step_break_production() {
   local url root healthy fpm
-  url=$(site_field lab .url) root=$(lab_root) healthy=$(current_release lab)
+  url=$(env_field lab .url) root=$(lab_root) healthy=$(current_release lab)
   pack_fault 'VT_REHEARSAL || missing();'
   show 9 sites deploy lab --archive "$work/code.tar" --wait
   expect_text "$work/err" 'failed its health check and was rolled back'
@@ -110,7 +110,7 @@ step_break_production() {
 # The proof "rollback does not share the fault". VT_E2E_FAULTS selects faults by a pattern of their names.
 step_faults() {
   local url root release name stage finding code effect condition
-  url=$(site_field lab .url) root=$(lab_root) release=$(current_release lab)
+  url=$(env_field lab .url) root=$(lab_root) release=$(current_release lab)
   while IFS=$'\t' read -r -u 3 name stage finding code; do
     case $stage in
       rehearsal) effect='before visitors got it' condition='.broken == 0 and .paused == 0' ;;
@@ -133,7 +133,7 @@ step_faults() {
 
 step_interrupted_pause() {
   local url root release job how
-  url=$(site_field lab .url) root=$(lab_root) release=$(current_release lab)
+  url=$(env_field lab .url) root=$(lab_root) release=$(current_release lab)
   # shellcheck disable=SC2016
   pack_fault '$GLOBALS["ledger_migrate"]("slow", fn ($db) => [$db->query("RENAME TABLE ledger TO moved"), VT_REHEARSAL || sleep(600)]);'
   for how in cancel kill; do
@@ -166,7 +166,7 @@ write_plugin() {
 # The proof "only the guilty plugin is reverted". Its fault names no plugin file, so only a search can find it.
 step_guilty_plugin() {
   local url root n plugins=() active=''
-  url=$(site_field lab .url) root=$(lab_root)
+  url=$(env_field lab .url) root=$(lab_root)
   for n in 0 1 2 3 4 5 6 7 8 9; do
     plugins+=(--plugin "p$n")
     active+="i:$n;s:9:\"p$n/p$n.php\";"

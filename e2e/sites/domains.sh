@@ -1,5 +1,5 @@
 # Steps of e2e/sites.sh: domains and certificates. They use the site "daily", so that the URL of "shop" does not change.
-# shellcheck shell=bash disable=SC2154 # e2e/sites.sh sets the variables
+# shellcheck shell=bash disable=SC2154 # the lab sets the variables
 
 need_daily_site() { operator sites get daily >/dev/null 2>&1 || show 0 sites create daily --wait; }
 
@@ -25,7 +25,7 @@ step_domain() {
   local domain=daily.example.test preview
   need_daily_site
   need_pebble
-  preview=$(site_field daily .url)
+  preview=$(env_field daily .url)
 
   show 0 sites domains add daily $domain --primary --wait
   expect_text "$work/out" 'DNS is wrong, TLS is pending'
@@ -35,11 +35,11 @@ step_domain() {
 
   # No further command: the server notices the record, obtains the certificate and moves the site.
   dns_record a $domain "192.0.2.$site_host"
-  expect_within 400 prints "^https://$domain\$" site_field daily .url
+  expect_within 400 prints "^https://$domain\$" env_field daily .url
   expect_exit 0 on "$client_host" curl -sS --fail --max-time 60 --cacert "$home/services/pebble-root.pem" "https://$domain/sample-page/"
   # The text of this page has a link to wp-admin.
   expect_text "$work/out" "https://$domain/wp-admin/"
-  ! grep -qF "${preview#*//}" "$work/out" || fail "the page still links to the preview hostname"
+  expect_no_match -F "${preview#*//}" "$work/out"
   expect_redirect "http://$domain/a?b=c" "https://$domain/a?b=c"
   expect_redirect "$preview/a" "https://$domain/a"
   show 0 sites domains list daily
@@ -50,15 +50,16 @@ step_domain() {
   dns_record a www.$domain "192.0.2.$site_host"
   show 0 sites domains add daily www.$domain --wait
   expect_redirect "https://www.$domain/a" "https://$domain/a"
+  expect_exit 0 on_site_host test -e /etc/letsencrypt/live/www.$domain
   show 0 sites domains remove daily www.$domain --wait
   [ "$(visit --output /dev/null --write-out '%{http_code}' "http://www.$domain/")" = 404 ] || fail "the removed domain is still served"
-  ! on_site_host test -e /etc/letsencrypt/live/www.$domain || fail "the removed domain still has a certificate"
+  expect_exit 0 on_site_host test ! -e /etc/letsencrypt/live/www.$domain
 }
 
 step_wrong_dns() {
   local domain=stale.example.test url
   need_daily_site
-  url=$(site_field daily .url)
+  url=$(env_field daily .url)
   dns_record a $domain "192.0.2.$site_host"
   dns_record aaaa $domain "fd99::$services_host"
   show 0 sites domains add daily $domain --primary
@@ -78,9 +79,10 @@ step_wildcard() {
   printf '%s\n' "server = 192.0.2.$services_host" 'port = 5353' 'name = e2e' "secret = $secret" 'algorithm = HMAC-SHA256' >"$work/dns01.ini"
   show 0 sites settings set --dns01-provider rfc2136 --dns01-credentials-file "$work/dns01.ini"
   show 0 sites create wild --wait
-  url=$(site_field wild .url)
+  url=$(env_field wild .url)
   [[ $url == https://*.preview.example.test ]] || fail "the preview URL is $url"
   expect_exit 0 browse --fail "$url/"
   show 0 sites settings set --unset dns01_provider --unset dns01_credentials
   show 0 sites delete wild --yes --skip-backup --wait
+  stop_role TERM dns-updates
 }

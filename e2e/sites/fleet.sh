@@ -1,5 +1,5 @@
 # Steps of e2e/sites.sh: updates of many sites, and uptime checks. They use sites of their own, and delete them.
-# shellcheck shell=bash disable=SC2154 # e2e/sites.sh sets the variables
+# shellcheck shell=bash disable=SC2154 # the lab sets the variables
 
 fleet_sites=(fleet0 fleet1 fleet2 fleet3 fleet4 fleet5 fleet6 fleet7 fleet8 fleet9)
 
@@ -18,7 +18,7 @@ delete_fleet_site() { queue_job sites delete "$1" --yes --skip-backup; }
 # install_plugin SITE NAME: copies $work/old/NAME into the current release and makes it the only active plugin, as wp-admin would.
 install_plugin() {
   local root file=$2/$2.php
-  root=/srv/vt/$(site_field "$1" .id)
+  root=/srv/vt/$(env_field "$1" .id)
   tar -C "$work/old" -c "$2" | on_site_host runuser -u "$(on_site_host stat -c %U "$root/home")" -- tar -x -C "$root/current/wp-content/plugins"
   lab_sql "$root" "UPDATE wp_options SET option_value = 'a:1:{i:0;s:${#file}:\"$file\";}' WHERE option_name = 'active_plugins'"
 }
@@ -32,7 +32,7 @@ step_fleet_update() {
   (cd "$work/new" && zip -qr "$home/mirror/plugin/booking.2.0.zip" booking)
   for_fleet create_fleet_site
   for site in "${fleet_sites[@]}"; do install_plugin "$site" booking; done
-  lab_sql "/srv/vt/$(site_field fleet6 .id)" "INSERT INTO wp_options (option_name, option_value) VALUES ('booking_legacy', '1')"
+  lab_sql "/srv/vt/$(env_field fleet6 .id)" "INSERT INTO wp_options (option_name, option_value) VALUES ('booking_legacy', '1')"
 
   show 0 sites updates list --refresh
   [ "$(grep -Ec '^fleet[0-9] +[0-9.]+ +[0-9]+\.[0-9]+\.[0-9]+ .*booking' "$work/out")" = 10 ] || fail "the table does not offer the update for ten sites"
@@ -44,7 +44,7 @@ step_fleet_update() {
   expect_text "$work/out" '^fleet6 +reverted +reverted plugin booking 1.0 -> 2.0: .*booking_convert_legacy_settings'
   for site in "${fleet_sites[@]}"; do
     expected=$([ "$site" = fleet6 ] && echo 1.0 || echo 2.0)
-    expect_exit 0 visit --fail "$(site_field "$site" .url)/"
+    expect_exit 0 visit --fail "$(env_field "$site" .url)/"
     expect_text "$work/out" "\[booking $expected\]"
   done
   show 0 sites updates runs describe latest
@@ -63,20 +63,21 @@ step_fleet_update() {
   for_fleet delete_fleet_site
 }
 
+uptime_status() { org_api site-uptime | jq -r --arg name "$1" '.items[] | select(.name == $name).status'; }
 problems() { operator doctor --problems || true; }
 
 step_uptime() {
   local url env socket
   show 0 sites create watched --wait
   show 0 sites cache enable watched --page --wait
-  url=$(site_field watched .url) env=$(site_field watched .id)
-  expect_within 90 prints '^up$' site_field watched .uptime.status
+  url=$(env_field watched .url) env=$(env_field watched .id)
+  expect_within 90 prints '^up$' uptime_status watched
 
   say "   PHP is unreachable, while the page cache still serves the home page"
   expect_exit 0 visit --fail "$url/"
   socket=/run/php/$(on_site_host stat -c %U "/srv/vt/$env/home").sock
   on_site_host mv "$socket" "$socket.away"
-  expect_within 180 prints '^down$' site_field watched .uptime.status
+  expect_within 180 prints '^down$' uptime_status watched
   expect_exit 0 visit --fail --include "$url/"
   expect_text "$work/out" '^X-Cache: HIT'
   show 0 sites list
@@ -86,7 +87,7 @@ step_uptime() {
   expect_within 10 prints 'site watched is down' problems
 
   on_site_host mv "$socket.away" "$socket"
-  expect_within 90 prints '^up$' site_field watched .uptime.status
+  expect_within 90 prints '^up$' uptime_status watched
   show 0 sites uptime outages watched
   expect_text "$work/out" '^watched .* [0-9]+m[0-9]+s +HTTP status 502'
   show 0 sites uptime disable watched

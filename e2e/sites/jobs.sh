@@ -1,10 +1,12 @@
-# Steps of e2e/sites.sh: hosts, sites, environments and the job queue.
-# shellcheck shell=bash disable=SC2154 # e2e/sites.sh sets the variables
+# Steps of e2e/sites.sh: the settings and the deletion of the site shop, and the job queue.
+# shellcheck shell=bash disable=SC2154 # the lab sets the variables
 
 job_field() { operator jobs get "$1" --json | jq -r ".item | $2"; }
+job_error() { org_api "jobs/$1" | jq -r .error.code; }
 queue_job() { operator "$@" --json | jq -r .receipt.wait.id; }
 ansible_running() { ip netns pids "$(host 1)" | xargs ps -o args= -p | grep -c '[a]nsible-playbook' || true; }
-step_running() { on_site_host systemctl list-units --plain --no-legend --state=active "vt-step-$1:*" | grep -q .; }
+running_steps() { on_site_host systemctl list-units --plain --no-legend --state=active "vt-step-$1:*"; }
+step_running() { prints . running_steps "$1"; }
 
 # Blocks every write to MariaDB, so that a job waits in the middle of its step.
 lock_databases() {
@@ -19,59 +21,14 @@ unlock_databases() {
 # blocked_by_lock JOB: the cron jobs of other sites wait for the lock too, so the job's step must have started.
 blocked_by_lock() { step_running "$1" && prints 'Waiting for backup lock' on_site_host mariadb -e 'SHOW PROCESSLIST'; }
 
-step_up() {
-  hosts_up
-  start_dns
-  start_server
-  mirror_up 1
-  sitehost_up "$site_host" "${VT_E2E_SITE_HOST:-installed}"
-  expect_within 300 serves
-  join_all
-  # Other steps break sites on purpose.
-  operator config set sites.automatic_rollback_minutes=0 >/dev/null
-  operator sites settings set --preview-domain preview.example.test --wordpress-downloads-url "$mirror_url" --wordpress-api-url "$mirror_url" \
-    --wp-cli-url "$mirror_url/wp-cli.phar" --acme-directory https://acme.example.test:14000/dir >/dev/null
-}
-
-step_provision() {
-  follow_manual host
-  show 9 site-hosts check web1
-  expect_text "$work/out" '^authentication: '
-  sitehost_authorize "$site_host" "$(operator site-hosts get web1 --json | jq -r .item.public_key)"
-  show 9 site-hosts check web1
-  expect_text "$work/out" '^not_provisioned: '
-  follow_manual provision
-  show 0 site-hosts provision web1 --wait
-  expect_text "$work/out" 'nothing changed'
-  show 0 site-hosts check web1
-}
-
-step_create() {
-  # The title would print the host's name if Ansible or a shell evaluated it.
-  # shellcheck disable=SC2016
-  show 0 sites create shop --title 'Shop {{ inventory_hostname }} $(hostname)' --wordpress-version "$(mirror_version release/wordpress- oldest)" --wait
-  expect_exit 0 visit --fail "$(site_field shop .url)/"
-  expect_text "$work/out" '<title>Shop \{\{ inventory_hostname \}\} \$\(hostname\)'
-  show 0 sites list
-  expect_text "$work/out" 'shop +active +web1'
-}
-
-step_staging() {
-  show 0 sites envs create shop/staging --wait
-  expect_exit 0 visit --include "$(site_field shop/staging .url)/"
-  expect_text "$work/out" '^HTTP/1.1 401'
-  show 0 sites envs list shop
-  expect_text "$work/out" 'staging +staging +active'
-}
-
 step_configure() {
   local production staging
-  production=$(site_field shop .url) staging=$(site_field shop/staging .url)
+  production=$(env_field shop .url) staging=$(env_field shop/staging .url)
   show 0 sites configure shop/staging --basic-auth off --wait
   expect_exit 0 visit --fail --include "$staging/"
   expect_text "$work/out" '^X-Robots-Tag: noindex'
   expect_text "$work/out" "$staging/"
-  ! grep -q "$production" "$work/out" || fail "staging still links to production"
+  expect_no_match -F "$production" "$work/out"
   show 0 sites configure shop/staging --basic-auth on --wait
 }
 
@@ -85,7 +42,8 @@ step_cancel_and_reset() {
   unlock_databases
   show 9 jobs logs "$job" --follow
   [ "$(job_field "$job" .status)" = cancelled ] || fail "the job was not cancelled"
-  ! step_running "$job" || fail "the step still runs on the host"
+  expect_exit 0 running_steps "$job"
+  expect_no_text "$work/out" .
   [ "$(site_field shop/staging .state)" = failed ] || fail "staging is not failed after the cancellation"
   show 0 sites reset shop/staging --wait
   [ "$(site_field shop/staging .state)" = active ] || fail "staging is not active after the reset"
@@ -112,7 +70,7 @@ step_unreachable_host() {
   local job
   cut_between 1 "$site_host"
   job=$(queue_job sites configure shop --php-memory 384)
-  expect_within 300 prints host_unreachable job_field "$job" .error.code
+  expect_within 300 prints host_unreachable job_error "$job"
   show 9 site-hosts check web1
   expect_text "$work/out" "^unreachable: cannot connect to host web1 at 192.0.2.$site_host port 22"
   [ "$(site_field shop .state)" = active ] || fail "the site changed its state"
@@ -124,9 +82,12 @@ step_unreachable_host() {
 
 step_delete() {
   local url env
-  url=$(site_field shop .url) env=$(site_field shop .id)
+  url=$(env_field shop .url) env=$(env_field shop .id)
+  expect_exit 0 visit --fail "$url/"
+  expect_exit 0 on_site_host test -e "/srv/vt/$env"
+  spend_lab
   show 0 sites delete shop --yes --wait
-  ! visit --fail --output /dev/null "$url/" 2>/dev/null || fail "the site is still served"
-  ! on_site_host test -e "/srv/vt/$env" || fail "the site's files remain"
+  expect_refusal 22 'error: 404' visit --fail "$url/"
+  expect_exit 0 on_site_host test ! -e "/srv/vt/$env"
   show 4 sites get shop/staging
 }

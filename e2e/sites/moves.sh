@@ -1,5 +1,5 @@
 # Steps of e2e/sites.sh: the shop "market" is imported, moves between two hosts under orders, and is recovered after its host is destroyed.
-# shellcheck shell=bash disable=SC2154,SC2016 # e2e/sites.sh sets the variables; inner shells and PHP code are in single quotes
+# shellcheck shell=bash disable=SC2154,SC2016 # the lab sets the variables; inner shells and PHP code are in single quotes
 
 market_domain=market.example.test
 market_url=https://$market_domain
@@ -82,7 +82,7 @@ INSERT INTO wp_options (option_name, option_value) VALUES ('vault', '$secret');
 SQL
   tar -C "$work" -czf "$home/market.tar.gz" market
   show 0 sites import market "$home/market.tar.gz" --skip-backup --yes --wait
-  expect_within 400 prints "^$market_url\$" site_field market .url
+  expect_within 400 prints "^$market_url\$" env_field market .url
   root=$(env_root market)
   in_wordpress "$root" 'activate_plugin("test-shop/test-shop.php");'
   show 0 sites configure market --page-cache on --object-cache on --wait
@@ -97,9 +97,10 @@ step_failed_move() {
   expect_text "$work/err" 'market does not work on the new host: .*vault_unsupported'
   stop_market_orders web1
   expect_market_on web1
-  expect_response 401 "$(site_field market/staging .url)/"
+  expect_response 401 "$(env_field market/staging .url)/"
   at web2 on_site_host rm /etc/vault-unsupported
-  expect_equal "$(at web2 on_site_host ls /srv/vt)" '' "what the failed move left on web2"
+  expect_exit 0 at web2 on_site_host ls /srv/vt
+  expect_equal "$(<"$work/out")" '' "what the failed move left on web2"
 }
 
 step_move() {
@@ -121,12 +122,12 @@ step_move() {
   expect_equal "$(at web2 as_site "$root" sh -c 'cd wp-content/uploads; cat new/renamed.txt changed.txt caf?; ls -d old deleted.txt 2>/dev/null' | xargs)" \
     'a b a' "the files that changed during the move"
   expect_equal "$(market_secrets)" "$before" "the passwords and the deploy key"
-  ! on_site_host test -e "$root" || fail "web1 still has the files"
+  expect_exit 0 on_site_host test ! -e "$root"
 
   say "   web1 forwards"
   expect_market
   expect_equal "$(browse "$market_url/?address")" "192.0.2.$client_host" "the visitor's address"
-  expect_response 401 "$(site_field market/staging .url)/"
+  expect_response 401 "$(env_field market/staging .url)/"
   expect_within 120 prints "$market_domain +primary +wrong +active" operator sites domains list market
   show 0 sites domains list market
   expect_text "$work/all" "$market_domain A 192.0.2.$second_site_host"
@@ -164,7 +165,7 @@ step_lost_host() {
   point_dns diary.example.test web2
   show 0 sites envs create market/staging --wait
   show 0 sites create diary --host web2 --domain diary.example.test --wait
-  expect_within 400 prints '^https:' site_field diary .url
+  expect_within 400 prints '^https:' env_field diary .url
   show 0 sites backups create diary --wait
   show 0 sites backups create market --wait
   at web2 browse --data token=after-the-full-backup "$market_url/?shop=order"
@@ -190,7 +191,7 @@ step_lost_host() {
   show 0 sites backups create market --wait
 }
 
-fenced() { operator sites jobs list --json | jq -e 'any(.items[]; .type == "host_fence" and .status == "succeeded")' >/dev/null; }
+fenced() { prints '^true$' newest_jobs 'any(.type == "host_fence" and .status == "succeeded")'; }
 
 step_returned_host() {
   mv "$home/lost-disk" "$home/sitehost-$second_site_host"

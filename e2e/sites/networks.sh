@@ -1,10 +1,10 @@
 # Steps of e2e/sites.sh: .wpress archives and multisite networks. They create their own sites and delete them.
-# shellcheck shell=bash disable=SC2154,SC2016 # e2e/sites.sh sets the variables; inner shells and PHP code are in single quotes
+# shellcheck shell=bash disable=SC2154,SC2016 # the lab sets the variables; inner shells and PHP code are in single quotes
 
 # in_main_site SITE[/ENV] CODE: runs PHP in the main site, as the environment's user.
 in_main_site() {
   local url
-  url=$(site_field "$1" .url)
+  url=$(env_field "$1" .url)
   as_site_user "$(data_root "$1")" env HTTP_HOST="${url#*//}" REQUEST_URI=/ REMOTE_ADDR=127.0.0.1 \
     php -r 'require "wp-load.php"; require_once "wp-admin/includes/admin.php"; require_once "wp-admin/includes/upgrade.php"; eval($argv[1]);' "$2"
 }
@@ -55,7 +55,7 @@ step_wpress() {
   local old url
   notice_site packed
   notice_site unpacked
-  old=$(site_field packed .url) url=$(site_field unpacked .url)
+  old=$(env_field packed .url) url=$(env_field unpacked .url)
   in_main_site packed 'activate_plugin("notice.php");
     update_option("blogname", "Käse 🧀");
     update_option("wp_notice", ["link" => home_url("/a")]);
@@ -73,7 +73,7 @@ step_wpress() {
   expect_text "$work/all" 'warning.*has no wp-config.php'
   expect_notice "$url" "Käse 🧀||$url/a|"
   expect_response 200 "$url/"
-  ! grep -qF "$old" "$work/body" || fail "the home page links to the old site"
+  expect_no_match -F "$old" "$work/body"
   expect_equal "$(visit "$url/wp-content/uploads/2024/01/grose.txt" | wc -c)" 1200000 "the size of the upload"
   expect_equal "$(data_sql "$(data_root unpacked)" 'SELECT SUM(LENGTH(content)), COUNT(*) FROM wp_files')" $'1\t2' "the BLOBs"
   expect_redirect "$url/offer" "$url/sale"
@@ -101,7 +101,7 @@ run_cron() { on_site_host sh -ec 'systemctl start "vt-cron-$(stat -c %G "$1").se
 network_with_subdirectories() {
   local url copy path root
   notice_site campus
-  url=$(site_field campus .url) root=$(data_root campus)
+  url=$(env_field campus .url) root=$(data_root campus)
   become_network campus false
   add_subsite campus "${url#*//}" /news/ News
   show 0 sites cache enable campus --page --object --wait
@@ -124,7 +124,7 @@ network_with_subdirectories() {
 
   show 0 sites envs create campus/staging --wait
   show 0 sites configure campus/staging --basic-auth off --wait
-  copy=$(site_field campus/staging .url)
+  copy=$(env_field campus/staging .url)
   expect_notice "$copy/news" "Daily|campus|$copy/news/a|${url#*//}"
   expect_response 403 "$copy/news/wp-cron.php"
   visit "$copy/?rename=Renamed" >/dev/null
@@ -143,7 +143,7 @@ network_with_subdirectories() {
 
   show 0 sites create annex --wait
   show 0 sites backups restore campus --to annex --skip-backup --yes --wait
-  copy=$(site_field annex .url)
+  copy=$(env_field annex .url)
   expect_text "$work/all" "warning.*the subsite $copy/news/ does not load"
   as_site_user "$(data_root annex)" rm wp-content/mu-plugins/fault.php
   expect_notice "$copy/news" "Daily|campus|$copy/news/a|${url#*//}"
@@ -158,7 +158,7 @@ network_with_subdirectories() {
 network_with_subdomains() {
   local old host copy domain=annex.example.test brand=brand.example.test
   notice_site chain
-  old=$(site_field chain .url)
+  old=$(env_field chain .url)
   become_network chain true
   add_subsite chain "north.${old#*//}" / North
   add_subsite chain $brand / Brand
@@ -170,7 +170,7 @@ network_with_subdomains() {
   tar -C "$work" -czf "$home/chain.tar.gz" chain
   show 0 sites delete chain --skip-backup --yes --wait
 
-  host=$(site_field annex .url) host=${host#*//}
+  host=$(env_field annex .url) host=${host#*//}
   show 0 sites import annex "$home/chain.tar.gz" --skip-backup --yes --wait
   expect_text "$work/all" "warning.*vt sites domains add annex HOSTNAME.*: $brand, north.$host"
   show 0 sites domains add annex $brand --no-tls --wait
@@ -179,13 +179,13 @@ network_with_subdomains() {
 
   dns_record a $domain "192.0.2.$site_host"
   show 0 sites domains add annex $domain --primary --no-tls --wait
-  expect_within 120 prints "^http://$domain$" site_field annex .url
+  expect_within 120 prints "^http://$domain$" env_field annex .url
   show 0 sites domains add annex north.$domain --no-tls --wait
   expect_notice http://north.$domain "North|chain|http://north.$domain/a|"
   expect_redirect "http://$host/page" http://$domain/page
 
   show 0 sites envs create annex/staging --wait
-  copy=$(site_field annex/staging .url) copy=${copy#*//}
+  copy=$(env_field annex/staging .url) copy=${copy#*//}
   expect_text "$work/all" "warning.*: brand-example-test.$copy, north.$copy"
   show 0 sites configure annex/staging --basic-auth off --wait
   show 0 sites domains add annex/staging "brand-example-test.$copy" --no-tls --wait

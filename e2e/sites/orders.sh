@@ -1,6 +1,6 @@
 # A step of e2e/sites.sh: the proof "no lost order", on the site that step_launch and step_promote_settings prepare.
 # VT_E2E_ORDER_RATE is the number of writes a second, and VT_E2E_ORDER_CASES selects cases by a pattern of their names.
-# shellcheck shell=bash disable=SC2154 # e2e/sites.sh sets the variables
+# shellcheck shell=bash disable=SC2154 # the lab sets the variables
 
 store_sql() { lab_sql "$store_root" "$1"; }
 store_counter() { store_sql "SELECT option_value FROM wp_options WHERE option_name = 'shop_counter'"; }
@@ -130,7 +130,7 @@ case_kill_reopened() { kill_promotion 'lifted the write pause'; }
 step_no_lost_order() {
   local name store_root store_staging store_url customer
   local promote_shop=(sites promote store/staging --overwrite plugin/test-shop --backup)
-  store_root=$(env_root store) store_staging=$(env_root store/staging) store_url=$(site_field store .url)
+  store_root=$(env_root store) store_staging=$(env_root store/staging) store_url=$(env_field store .url)
   store_sql "TRUNCATE wp_wc_orders; TRUNCATE form_entries; UPDATE wp_shop_stock SET sold = 0;
     UPDATE wp_options SET option_value = 0 WHERE option_name = 'shop_counter'"
   : >"$work/writes"

@@ -1,7 +1,7 @@
 # Steps of e2e/sites.sh: drift checks and promotion. All but step_promote use a site of their own, store, which step_launch creates.
-# shellcheck shell=bash disable=SC2154 # e2e/sites.sh sets the variables
+# shellcheck shell=bash disable=SC2154 # the lab sets the variables
 
-env_root() { echo "/srv/vt/$(site_field "$1" .id)"; }
+env_root() { echo "/srv/vt/$(env_field "$1" .id)"; }
 
 # as_site ROOT COMMAND...: runs a command in the current release, as the environment's user.
 as_site() { on_site_host runuser -u "$(on_site_host stat -c %U "$1/home")" -- env -C "$1/current" "${@:2}"; }
@@ -35,7 +35,7 @@ step_promote() {
 
   mapfile -t keep < <(operator sites drift shop/staging --last --json | jq -r '.item.drift.code[] | select(.changed_in != "source") | "--keep=\(.name)"')
   show 0 sites promote shop/staging "${keep[@]}" --backup --wait
-  expect_exit 0 visit --fail --insecure --location "$(site_field shop .url)/"
+  expect_exit 0 visit --fail --insecure --location "$(env_field shop .url)/"
   expect_text "$work/out" "WordPress $(mirror_version release/wordpress- newest)"
   as_site "$production" grep -q hotfix ads.txt wp-content/themes/twentytwentythree/style.css || fail "the hotfix is lost"
   show 0 sites releases shop
@@ -46,7 +46,7 @@ step_launch() {
   local production staging url
   show 0 sites create store --wait
   show 0 sites envs create store/staging --wait
-  production=$(env_root store) staging=$(env_root store/staging) url=$(site_field store .url)
+  production=$(env_root store) staging=$(env_root store/staging) url=$(env_field store .url)
   in_wordpress "$staging" 'update_option("blog_public", 0); wp_upload_bits("logo.txt", null, "logo", "2030/01");
     wp_insert_post(["post_status" => "publish", "post_title" => "Launched", "post_content" => home_url("/offer")]);'
   in_wordpress "$production" 'wp_insert_comment(["comment_post_ID" => 1, "comment_content" => "first"]);'
@@ -65,12 +65,12 @@ step_launch() {
   show 0 sites promote store/staging --mode replace --yes --wait
   expect_exit 0 visit --fail "$url/" "$url/wp-content/uploads/2030/01/logo.txt"
   expect_text "$work/out" "$url/offer"
-  ! grep -q noindex "$work/out" || fail "production took the search engine visibility of staging"
+  expect_no_text "$work/out" noindex
 }
 
 step_promote_settings() {
   local production staging url
-  production=$(env_root store) staging=$(env_root store/staging) url=$(site_field store .url)
+  production=$(env_root store) staging=$(env_root store/staging) url=$(env_field store .url)
   install_shop "$staging" 1 1
   in_wordpress "$staging" 'activate_plugin("test-shop/test-shop.php"); update_option("blogname", "From staging");
     update_option("blogdescription", "Not selected"); update_option("links", ["terms" => home_url("/terms")]); update_option("page_on_front", 2);'
@@ -78,7 +78,7 @@ step_promote_settings() {
   show 0 sites drift store/staging
   expect_text "$work/out" '^  activate test-shop/test-shop.php'
   expect_text "$work/out" '^  update page_on_front \(warning: '
-  ! grep -Eq 'shop_db_version|blog_public|post added' "$work/out" || fail "the check lists what cannot move, or has already moved"
+  expect_no_text "$work/out" 'shop_db_version|blog_public|post added'
   show 5 sites promote store/staging --option blogname --option links
   expect_text "$work/err" '--overwrite option/blogname'
   show 0 sites promote store/staging --option blogname --option links --overwrite option/blogname --wait
@@ -107,9 +107,9 @@ step_late_rollback() {
   show 0 sites promote store/staging --backup --wait
   as_site "$production" sh -c 'echo "missing();" >>wp-content/plugins/test-shop/test-shop.php'
   operator config set sites.automatic_rollback_minutes=4 >/dev/null
-  expect_within 400 prints "$healthy" current_release store
+  expect_within 400 prints "$healthy" env_field store .current_release_id
   operator config set sites.automatic_rollback_minutes=0 >/dev/null
-  expect_exit 0 visit --fail "$(site_field store .url)/"
+  expect_exit 0 visit --fail "$(env_field store .url)/"
   show 0 sites releases store --timeline
   expect_text "$work/out" 'rolled back automatically'
 }

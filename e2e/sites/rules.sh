@@ -1,5 +1,5 @@
-# Steps of e2e/sites.sh: the rules and the PHP version of an environment. They leave the site shop as they found it.
-# shellcheck shell=bash disable=SC2154,SC2016 # e2e/sites.sh sets the variables; PHP code and rules are in single quotes
+# Steps of e2e/sites.sh: the rules and the PHP version of an environment. They leave the site shop as they found it, but PHP 8.4 stays on its host.
+# shellcheck shell=bash disable=SC2154,SC2016 # the lab sets the variables; PHP code and rules are in single quotes
 
 # expect_answer 'STATUS X-CACHE LOCATION' CURL_ARGUMENT...: the first argument is a pattern. The response must have the header of step_rules.
 expect_answer() {
@@ -11,11 +11,11 @@ expect_answer() {
 }
 
 # remove_file SITE[/ENV] PATH
-remove_file() { on_site_host rm "/srv/vt/$(site_field "$1" .id)/current/$2"; }
+remove_file() { on_site_host rm "/srv/vt/$(env_field "$1" .id)/current/$2"; }
 
 step_rules() {
   local url path before
-  url=$(site_field shop .url) before=$(site_field shop .settings)
+  url=$(env_field shop .url) before=$(site_field shop .settings)
   show 0 sites configure shop --page-cache on
   show 0 sites rules add shop --redirect '/blog/*' --to '/news/*' --status 302 --deny /xmlrpc.php --deny /wp-json/wp/v2/users \
     --deny /.well-known --deny '/a"; $b {' --header 'X-Frame-Options: a "b"; } \n' \
@@ -62,7 +62,7 @@ offer_second_php() {
 # switch_under_load CODE VERSION: $work/answers gets a line for each request to shop during the job, with the version and the status.
 switch_under_load() {
   local url visitor
-  url=$(site_field shop .url)
+  url=$(env_field shop .url)
   touch "$work/visiting"
   for _ in {1..5000}; do
     [ -e "$work/visiting" ] || break
@@ -79,7 +79,7 @@ expect_answers() { expect_equal "$(uniq "$work/answers" | paste -sd,)" "$1" "the
 
 step_php_version() {
   local user plugins script='<?php require "wp-load.php"; echo PHP_MAJOR_VERSION, ".", PHP_MINOR_VERSION;'
-  user=$(credential shop .ssh_user) plugins=/srv/vt/$(site_field shop .id)/current/wp-content/mu-plugins
+  user=$(credential shop .ssh_user) plugins=/srv/vt/$(env_field shop .id)/current/wp-content/mu-plugins
   show 2 sites configure shop --php-version 8.3
   expect_text "$work/err" 'offers PHP 8\.2.*, but not 8\.3'
   offer_second_php
@@ -108,7 +108,7 @@ step_php_version() {
   expect_text "$work/all" 'shop/staging runs PHP 8\.2 and shop runs PHP 8\.4'
 
   show 0 sites envs create shop/php --wait
-  expect_equal "$(visit --user "$(credential shop/php '.basic_auth | "\(.user):\(.password)"')" "$(site_field shop/php .url)/version.php")" 8.4 \
+  expect_equal "$(visit --user "$(credential shop/php '.basic_auth | "\(.user):\(.password)"')" "$(env_field shop/php .url)/version.php")" 8.4 \
     "the version of a new copy"
   show 0 sites envs delete shop/php --yes --skip-backup --wait
 

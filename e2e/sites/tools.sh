@@ -1,14 +1,13 @@
 # Steps of e2e/sites.sh: the daily tools, on the site "daily" of domains.sh.
-# shellcheck shell=bash disable=SC2154,SC2016 # e2e/sites.sh sets the variables; PHP code is in single quotes
+# shellcheck shell=bash disable=SC2154,SC2016 # the lab sets the variables; PHP code is in single quotes
 
 credential() { operator sites credentials "$1" --json | jq -r ".item | $2"; }
-no_unfinished_job() { operator jobs list --json | jq -e 'all(.items[]; .finished_at)' >/dev/null; }
 wp_eval() { operator sites wp "$1" -- eval "$2"; }
 need_daily_staging() { operator sites get daily/staging >/dev/null 2>&1 || show 0 sites envs create daily/staging --wait; }
 
 need_wp_cli() {
   need_daily_site
-  ! on_site_host test -e /usr/local/bin/wp || return 0
+  if on_site_host test -e /usr/local/bin/wp; then return; fi
   show 125 sites wp daily -- exit 0
   expect_text "$work/err" 'WP-CLI is not installed'
   cp e2e/sites/fixtures/wp-cli-stand-in.php "$home/mirror/wp-cli.phar"
@@ -19,7 +18,7 @@ need_wp_cli() {
 # put_file SITE[/ENV] PATH: writes standard input to the web root as the environment's user.
 put_file() {
   local root
-  root=/srv/vt/$(site_field "$1" .id </dev/null)/current
+  root=/srv/vt/$(env_field "$1" .id </dev/null)/current
   on_site_host sh -c 'runuser -u "$(stat -Lc %U "$1")" -- tee "$1/$2" >/dev/null' sh "$root" "$2"
 }
 
@@ -43,9 +42,9 @@ step_wp_cli() {
 }
 
 step_magic_login() {
-  local link url
+  local link url stored
   need_daily_site
-  url=$(site_field daily .url)
+  url=$(env_field daily .url)
   link=$(operator sites login daily 2>/dev/null)
   # The certificate is verified by the step "domain". This profile does not have Pebble's root.
   expect_exit 0 on "$client_host" timeout 300 chromium --headless --no-sandbox --disable-gpu --disable-quic --no-first-run --disable-sync \
@@ -55,18 +54,20 @@ step_magic_login() {
   expect_text "$work/out" 'Howdy, <span class="display-name">admin'
   expect_response 403 --data "token=${link#*#}" "$url/vt-login"
   expect_within 30 prints 'POST /vt-login' operator sites logs daily --log access
-  ! grep -rqF -- "${link#*#}" "$home"/*.log || fail "the token is in a log of the server"
-  ! on_site_host grep -rqF -- "${link#*#}" /var/log "/srv/vt/$(site_field daily .id)"/{logs,tmp} || fail "the token is stored on the host"
+  expect_no_match -qF -- "${link#*#}" "$home"/*.log
+  stored=(/var/log "/srv/vt/$(env_field daily .id)"/{logs,tmp})
+  expect_exit 0 on_site_host grep -rqF 'POST /vt-login' "${stored[@]}"
+  expect_exit 1 on_site_host grep -rqF -- "${link#*#}" "${stored[@]}"
 
   link=$(operator sites login daily 2>/dev/null)
-  on_site_host sh -c 'sed -i "s/\"expires\":[0-9.]*/\"expires\":1/" "$1"/tmp/login-tokens/*' sh "/srv/vt/$(site_field daily .id)"
+  on_site_host sh -c 'sed -i "s/\"expires\":[0-9.]*/\"expires\":1/" "$1"/tmp/login-tokens/*' sh "/srv/vt/$(env_field daily .id)"
   expect_response 403 --data "token=${link#*#}" "$url/vt-login"
 }
 
 step_caches() {
   local url request
   need_wp_cli
-  url=$(site_field daily .url)
+  url=$(env_field daily .url)
   show 0 sites cache enable daily --page --object --wait
   expect_response '200 MISS' "$url/"
   expect_response '200 HIT' "$url/"
@@ -97,10 +98,10 @@ step_isolation() {
   local url other user path script=wp-includes/js/wp-emoji.js
   need_wp_cli
   need_daily_staging
-  url=$(site_field daily .url) other=/srv/vt/$(site_field daily/staging .id) user=$(credential daily/staging .ssh_user)
+  url=$(env_field daily .url) other=/srv/vt/$(env_field daily/staging .id) user=$(credential daily/staging .ssh_user)
   show 0 sites cache enable daily --page --object --wait
   show 0 sites configure daily/staging --page-cache on --object-cache on --basic-auth off --wait
-  expect_response '200 MISS' "$(site_field daily/staging .url)/"
+  expect_response '200 MISS' "$(env_field daily/staging .url)/"
 
   put_file daily isolation.php <e2e/sites/fixtures/isolation.php
   expect_response 200 "$url/isolation.php?root=$other&user=$user"
@@ -109,10 +110,10 @@ step_isolation() {
   # nginx can read both environments, but does not follow a link from one into the other.
   wp_eval daily "symlink('$other/current/$script', ABSPATH . 'other.js'); symlink(ABSPATH . '$script', ABSPATH . 'own.js');"
   expect_response 200 "$url/own.js"
-  expect_response 200 "$(site_field daily/staging .url)/$script"
+  expect_response 200 "$(env_field daily/staging .url)/$script"
   expect_response '40[34]' "$url/other.js"
   wp_eval daily 'do_action("vt_purge_page_cache");'
-  expect_response '200 HIT' "$(site_field daily/staging .url)/"
+  expect_response '200 HIT' "$(env_field daily/staging .url)/"
 
   for path in .env dump.sql backup.zip wp-config.php.bak wp-content/debug.log wp-content/uploads/script.php; do
     put_file daily $path <<<'<?php echo "secret";'
@@ -128,17 +129,17 @@ step_sftp() {
     -b "$work/batch" "$(credential daily .ssh_user)@192.0.2.$site_host")
   echo 'uploaded by SFTP' >"$work/note.txt"
   echo "put $work/note.txt shared/uploads/note.txt" >"$work/batch"
-  expect_exit 255 "${sftp[@]}"
+  expect_refusal 255 'Permission denied' "${sftp[@]}"
   show 2 sites keys add daily "$work/key"
   expect_text "$work/err" 'private key'
   show 0 sites keys add daily "$work/key.pub" --wait
   show 0 sites keys list daily
   grep -qF "$(ssh-keygen -lf "$work/key.pub" | cut -d' ' -f2)" "$work/out" || fail "the key's fingerprint is not listed"
   expect_exit 0 "${sftp[@]}"
-  expect_response 200 "$(site_field daily .url)/wp-content/uploads/note.txt"
+  expect_response 200 "$(env_field daily .url)/wp-content/uploads/note.txt"
   expect_text "$work/body" 'uploaded by SFTP'
   show 0 sites keys remove daily laptop --wait
-  expect_exit 255 "${sftp[@]}"
+  expect_refusal 255 'Permission denied' "${sftp[@]}"
 }
 
 step_cron() {
@@ -149,7 +150,7 @@ step_cron() {
   need_wp_cli
   need_daily_staging
   staged=$(wp_eval daily/staging "$schedule") live=$(wp_eval daily "$schedule")
-  expect_within 240 prints '^200$' browse --output /dev/null --location --write-out '%{http_code}' "$(site_field daily .url)/?p=$live"
+  expect_within 240 prints '^200$' browse --output /dev/null --location --write-out '%{http_code}' "$(env_field daily .url)/?p=$live"
   [ "$(wp_eval daily/staging "echo get_post_status($staged);")" = future ] || fail "cron ran on staging"
 }
 
@@ -161,12 +162,15 @@ step_mail() {
   expect_within 300 no_unfinished_job
   wp_eval daily/staging 'wp_mail("a@example.test", "From staging", "."); mail("a@example.test", "From staging", ".");'
   put_file daily send.php <<<'<?php require "wp-load.php"; wp_mail("a@example.test", "From production", ".");'
-  expect_response 200 "$(site_field daily .url)/send.php"
+  expect_response 200 "$(env_field daily .url)/send.php"
   expect_within 120 prints 'Subject: From production' on_site_host cat /tmp/relayed-mail
-  ! on_site_host grep -q 'From staging' /tmp/relayed-mail || fail "staging sent mail"
+  expect_exit 0 on_site_host cat /tmp/relayed-mail
+  expect_no_text "$work/out" 'From staging'
   show 0 sites logs daily/staging
   expect_text "$work/out" 'outgoing mail is off.*From staging'
   on_site_host systemctl stop e2e-relay
+  show 0 sites settings set --unset smtp_host --unset smtp_port
+  expect_within 300 no_unfinished_job
 }
 
 step_php_limits() {
@@ -174,11 +178,11 @@ step_php_limits() {
   show 0 sites configure daily --php-memory 128 --php-upload 2 --php-max-execution 20 --wait
   put_file daily limits.php <<<'<?php echo implode(" ", array_map("ini_get", ["memory_limit", "upload_max_filesize", "max_execution_time"]));
     isset($_GET["exceed"]) && str_repeat("x", 200 << 20);'
-  expect_response 200 "$(site_field daily .url)/limits.php"
+  expect_response 200 "$(env_field daily .url)/limits.php"
   expect_text "$work/body" '^128M 2M 20$'
   head -c 4M /dev/zero >"$work/large"
-  expect_response 413 --data-binary "@$work/large" "$(site_field daily .url)/limits.php"
-  expect_response '...' "$(site_field daily .url)/limits.php?exceed"
+  expect_response 413 --data-binary "@$work/large" "$(env_field daily .url)/limits.php"
+  expect_response '...' "$(env_field daily .url)/limits.php?exceed"
   show 0 sites logs daily --lines 5
   expect_text "$work/out" 'Allowed memory size of 134217728 bytes exhausted'
 }
