@@ -1,20 +1,14 @@
 #!/usr/bin/env bash
 # Billing and audit exports in production mode, on two hosts: the server and a node with containers.
 # Needs root and a built program (./dev build).
-# e2e/billing.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/billing.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-billing}
-hosts_count=2
+use_lab apps
 nodes=(2)
 edges=()
-agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin billing
 
 export VT_ORG=dev
 image=$registry/dev/hello:1
@@ -38,7 +32,7 @@ TOML
 
 step_up() {
   samples/hello/build.sh 1 >&2
-  cluster_up
+  join_machines
   operator image push guest/build/samples/hello-1 "$image" >/dev/null
   operator config set 'network.ipv4_pool=["192.0.2.64/30"]' 'alerts.private_hosts=["127.0.0.1/32"]' --yes >/dev/null
 }

@@ -1,50 +1,45 @@
 #!/usr/bin/env bash
 # Grants in production mode, on two hosts: the server with Chromium (1), and a node with containers (2).
 # A contractor has one environment and a client has a custom role on it. Needs root and a built program (./dev build).
-# e2e/grants.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/grants.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-grants}
-hosts_count=2
+use_lab apps
 nodes=(2)
 edges=()
-agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin grants
 export VT_E2E_PASSWORD='correct horse battery'
 
 all_steps() { printf '%s\n' up apps users contractor client console review; }
 
 # as USER CODE COMMAND...: like show, with the token of a user.
 as() { VT_TOKEN=$(cat "$home/$1.token") show "${@:2}"; }
-lacks() { ! grep "$1" "$work/all" || fail "the output names $1"; }
+lacks() { expect_no_text "$work/all" "$1"; }
 
-# api USER PATH [CURL ARGUMENT...]: sends a request as the user's browser would.
-api() {
+# auth_api USER PATH [CURL ARGUMENT...]: sends a request as the user's browser would.
+auth_api() {
   on 1 curl -sS --fail-with-body -g --max-time 60 --cacert "$home/server/ca.pem" -b "$home/$1.cookies" -c "$home/$1.cookies" \
     -H "Origin: $api_urls" "$api_urls/v1/auth/$2" "${@:3}"
 }
 
 # invite USER: creates the account and sets its password.
 invite() {
-  operator users create "$1@example.com" --json | jq '{token: .secret, password: env.VT_E2E_PASSWORD}' | api "$1" invitations/accept --json @- >/dev/null
+  operator users create "$1@example.com" --json | jq '{token: .secret, password: env.VT_E2E_PASSWORD}' |
+    auth_api "$1" invitations/accept --json @- >/dev/null
 }
 
 # create_token USER: signs in and saves a token with all scopes of the user.
 create_token() {
   local csrf who
-  csrf=$(jq -n --arg email "$1@example.com" '{$email, password: env.VT_E2E_PASSWORD}' | api "$1" login --json @- | jq -er .csrf_token)
-  who=$(api "$1" whoami)
+  csrf=$(jq -n --arg email "$1@example.com" '{$email, password: env.VT_E2E_PASSWORD}' | auth_api "$1" login --json @- | jq -er .csrf_token)
+  who=$(auth_api "$1" whoami)
   jq '{name: "cli", scopes: .token.scopes}' <<<"$who" |
-    api "$1" tokens --json @- -H "X-CSRF-Token: $csrf" -H "Idempotency-Key: token-of-$1" | jq -er .secret >"$home/$1.token"
+    auth_api "$1" tokens --json @- -H "X-CSRF-Token: $csrf" -H "Idempotency-Key: token-of-$1" | jq -er .secret >"$home/$1.token"
 }
 
 step_up() {
-  cluster_up
+  join_machines
   trust_server_in_browser
 }
 
@@ -75,7 +70,10 @@ step_users() {
 step_contractor() {
   local image deploy=(deploy --manifest "$home/vt.toml" --yes --wait)
   as contractor 0 auth status
+  show 0 apps list
+  expect_text "$work/out" hidden
   as contractor 0 apps list
+  expect_text "$work/out" hello
   lacks hidden
   as contractor 0 secrets confirm --none --app hello
   as contractor 0 image push guest/build/samples/hello-2 hello:2
@@ -105,7 +103,12 @@ step_client() {
 step_console() { run_journey grants.ts e2e/grants.sh; }
 
 forwarded() { on 1 curl -sf --max-time 5 http://127.0.0.1:18080/ -o /dev/null; }
-not_forwarded() { ! forwarded; }
+# curl exits with 7 if the connection is refused.
+port_closed() {
+  local code=0
+  forwarded || code=$?
+  [ $code = 7 ]
+}
 
 step_review() {
   local digest forward
@@ -117,8 +120,9 @@ step_review() {
   forward=$!
   expect_within 60 forwarded
   show 0 orgs grants delete contractor@example.com --yes
-  expect_within 30 not_forwarded
-  ! wait "$forward" || fail "the port forward did not report the loss of access"
+  expect_within 30 port_closed
+  expect_exit 5 wait "$forward"
+  expect_text "$home/forward.log" 'the forwarding ended because'
   show 5 orgs reviews sign "$digest"
 }
 
