@@ -13,12 +13,12 @@ step_is() { [ "$(authority "$1" .step)" = "$2" ]; }
 advanced() { as_operator 1 cluster authority advance && step_is 1 "$1"; }
 # signed N FILE: the gRPC port of server N shows a certificate that the authority in the file has signed.
 signed() {
-  inside openssl s_client -connect "127.0.0.1:9${1}41" -verify_return_error -CAfile "$2" </dev/null >/dev/null 2>&1
+  inside openssl s_client -connect "127.0.0.1:9${1}41" -verify_return_error -CAfile "$2" </dev/null
 }
 trusts_one() { [ "$(grep -c BEGIN "$(find "$home/$1" -name ca.pem)")" = 1 ]; }
 member() { api 1 GET "/v1/$1s" | jq -e "[.items[] | select(.connected and .state == \"active\")] | length == 1"; }
 
-say "== two servers, an agent and an edge"
+begin_step up
 found 1
 join 2 1
 until_true "two servers vote" voters 1 2
@@ -36,7 +36,7 @@ until_true "the agent is connected" member node
 until_true "the edge has come" api 1 GET "/v1/edges?name=edge"
 cp "$home/1/ca.pem" "$home/old.pem"
 
-say "== another authority: trusted, then it issues, then the old one is dropped"
+begin_step rotate
 as_operator 1 cluster authority rotate >&2
 until_true "everybody trusts it" advanced issuing
 as_operator 1 cluster authority show --pem >"$home/both.pem"
@@ -45,18 +45,19 @@ until_true "everybody has a certificate of it" advanced settled
 as_operator 2 cluster authority show >&2
 as_operator 1 cluster authority show --pem >"$home/new.pem"
 for n in 1 2; do
-  signed "$n" "$home/new.pem" || die "server $n shows a certificate of another authority"
-  if signed "$n" "$home/old.pem"; then die "server $n still shows a certificate of the old authority"; fi
+  expect_exit 0 signed "$n" "$home/new.pem"
+  expect_refusal 1 'certificate verify failed' signed "$n" "$home/old.pem"
 done
 for kind in node edge; do
   until_true "the $kind has dropped the old one" trusts_one "$kind"
   openssl verify -CAfile "$home/new.pem" "$(find "$home/$kind" -name certificate.pem)" >&2
 done
 
-say "== whoever starts anew finds the others"
+begin_step restart
 end 2 TERM
 start 2
 org 2 after-the-change >/dev/null
 until_true "two servers vote" voters 1 2
 until_true "the agent is connected" member node
+end_step
 echo "authority: passed"

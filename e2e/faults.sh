@@ -6,6 +6,7 @@
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
+source e2e/lib/steps.sh
 use_jdk
 seed=${1:-$(od -An -N6 -tu8 /dev/urandom | tr -d ' ')}
 seconds=${2:-60}
@@ -49,8 +50,10 @@ for namespace in "$hub" "${hosts[@]}"; do
   ip -n "$namespace" link set lo up
 done
 
+begin_step faults
 jars=$(printf "%s:" "$PWD"/distribution/target/dist/lib/*.jar)
 ip netns exec "$hub" "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx256m -cp "simulation/target/classes:${jars%:}" \
   dev.vt.simulation.run.FaultsMain "$PWD/vt" "$home" "$seed" "$seconds" "$kinds" "${hosts[@]}" &
 harness=$!
 wait "$harness"
+end_step

@@ -70,17 +70,17 @@ check_single_server() {
   api "$n" GET /v1/cluster | jq -e '[.conditions[].code] | index("disk_low")' >/dev/null || die "the cluster has no condition disk_low"
 
   leave "$n" 200
-  refused "accepts no images" api "$n" POST "/v2/acme/web/blobs/uploads/?digest=sha256:$(printf x | sha256sum | cut -c1-64)" x
+  expect_refusal 22 "accepts no images" api "$n" POST "/v2/acme/web/blobs/uploads/?digest=sha256:$(printf x | sha256sum | cut -c1-64)" x
   org "$n" still-writable >/dev/null
 
   leave "$n" 30
   disk_verdict "$n" fail || die "the doctor does not fail on a full disk"
   api "$n" GET /metrics | grep -E '^vt_machine_disks\{role="server",state="full"\} 1' >/dev/null || die "the metrics do not count the full disk"
-  refused "the disk of $home/$n is full" as_operator "$n" orgs create refused
+  expect_refusal 5 "the disk of $home/$n is full" as_operator "$n" orgs create refused
 
   exhaust "$n" "${spare[@]}"
   kill -9 "$(head -n 1 "$home/$n/postgres/data/postmaster.pid")" || true
-  refused "the disk of $home/$n is full" org "$n" refused
+  expect_refusal 22 "the disk of $home/$n is full" org "$n" refused
 
   free_space "$n"
   until_true "server $n accepts writes again" writes_again "$n"
@@ -99,7 +99,7 @@ check_raft() {
   small_disk 1
   found 1
   check_single_server 1
-  say "== a leader with a full disk hands over"
+  begin_step leader_hands_over
   join 2 1
   until_true "two servers vote" voters 1 2
   leads 1 >/dev/null || die "server 1 is not the leader"
@@ -108,12 +108,12 @@ check_raft() {
   until_true "server 1 forwards writes" org 1 forwarded
   until_true "server 2 reports the disk of server 1" disk_verdict 2 fail
 
-  say "== a server that cannot store its vote starts again"
+  begin_step vote_not_stored
   logged=$(wc -l <"$home/1.log")
   # Otherwise replacing the file would free the space for the next attempt.
   ln "$home"/1/raft/*/current/raft-meta "$home/1/previous-vote"
   head -c 600M /dev/zero >>"$home/1/filler" 2>/dev/null || true
-  end 2 TERM
+  end 2 KILL
   launch 2
   until_true "server 1 fails in the election" log_fails 1 "$logged"
   free_space 1
@@ -123,7 +123,8 @@ check_raft() {
 modes=("$@")
 [ $# -gt 0 ] || modes=(raft direct)
 for mode in "${modes[@]}"; do
-  say "== $mode mode"
+  begin_step "${mode}_mode"
   "check_$mode"
 done
+end_step
 echo "full-disk: passed"

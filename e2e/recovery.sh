@@ -25,14 +25,14 @@ recovered() { api "$1" GET /v1/cluster/recovery | jq -e '.restored_at and (.in_p
 # stored N: the backup store has the newest event of server N.
 stored() { api "$1" GET /v1/cluster/continuous-backup | jq -e '.state == "current" and .last_event_id == .head_event_id'; }
 
-say "== three servers and an agent"
+begin_step up
 found 1
 join 2 1
 join 3 1
 until_true "three servers vote" voters 1 3
 api 1 POST /v1/enrollment-tokens '{"kind": "node"}' | jq -r .secret >"$home/enrol"
 enrol() { inside ./vt agent enroll --data-dir "$home/node" --server 127.0.0.1:9141 --ca-file "sha256:$1" --token-file "$home/enrol" --name n1; }
-refused "a different fingerprint" enrol "$(printf '%064d' 0)"
+expect_refusal 7 "a different fingerprint" enrol "$(printf '%064d' 0)"
 enrol "$(cluster 1 | jq -r .ca_fingerprint)" >/dev/null
 mkdir "$home/bundle"
 inside ./vt agent run --data-dir "$home/node" --run-dir "$home/run" --kernel-bundle "$home/bundle" --driver sim \
@@ -42,15 +42,15 @@ org 2 before-the-loss >/dev/null
 until_true "server 3 has it" api 3 GET "/v1/orgs?name=before-the-loss"
 id=$(cluster 3 | jq -r .id)
 
-say "== two of three are lost, with their disks"
+begin_step restore_from_survivor
 end 1 KILL
 end 2 KILL
 cp "$home/1/master.key" "$home/master.key"
 mv "$home/1" "$home/lost-1"
 mv "$home/2" "$home/lost-2"
-refused no_leader org 3 nobody-takes-it
+expect_refusal 22 no_leader org 3 nobody-takes-it
 end 3 TERM
-refused "$id" inside ./vt server restore --data-dir "$home/3" --from-survivor
+expect_refusal 2 "add --confirm $id" inside ./vt server restore --data-dir "$home/3" --from-survivor
 inside ./vt server restore --data-dir "$home/3" --from-survivor --confirm "$id" >&2
 start 3
 org 3 after-the-loss >/dev/null
@@ -60,7 +60,7 @@ api 3 GET /v1/orgs | jq -e '[.items[].name] | contains(["before-the-loss", "afte
 [ "$(cluster 3 | jq -r '"\(.id) \(.recovery_epoch)"')" = "$id 1" ] || die "not the same cluster in its next epoch"
 verified 3
 
-say "== one of the lost is found and started: it is let in nowhere, and changes nothing"
+begin_step lost_server_returns
 mv "$home/lost-2" "$home/2"
 launch 2
 join 1 3
@@ -70,7 +70,7 @@ api 3 GET /v1/servers | jq -e '.items | length == 2' >/dev/null || die "who was 
 end 2 TERM
 verified 1
 
-say "== all are lost; there is a backup, and the agent has seen more"
+begin_step restore_from_file
 inside ./vt server backup --data-dir "$home/3" --out "$home/backup.vt" >&2
 for n in $(seq 5); do org 3 "lost-$n" >/dev/null; done
 until_true "the agent has seen what will be lost" follows 3
@@ -88,7 +88,7 @@ org 2 after-the-restore >/dev/null
 api 1 GET /v1/orgs | jq -e '[.items[].name] | contains(["by-the-new-one", "after-the-restore"])' >/dev/null || die "server 1 lacks what was written"
 verified 2
 
-say "== all are lost again; only the backup store and the master key are left"
+begin_step restore_from_store
 mkdir "$home/store"
 config=$(jq -n --arg store "main=dir:$home/store" '{document: {raft: {promote_after_up_seconds: 0}, backup: {stores: [$store], segment_every_seconds: 2}}}')
 api 1 PUT /v1/cluster/config "$config" -H 'if-match: "1"' >/dev/null
@@ -108,4 +108,5 @@ until_true "two servers vote" voters 1 2
 api 2 GET /v1/orgs | jq -e '[.items[].name] | contains(["after-the-restore", "in-a-segment"])' >/dev/null || die "the store lacked what was written"
 until_true "the restored cluster is backed up" stored 1
 verified 2
+end_step
 echo "recovery: passed"

@@ -7,7 +7,7 @@ source scripts/common.sh
 use_jdk
 source e2e/lib/servers.sh
 
-head_of() { api "$1" GET /v1/cluster | jq .head_event_id; }
+head_of() { api "$1" GET /v1/cluster | jq -e .head_event_id; }
 # registry N METHOD PATH [CURL ARGUMENTS...]: the built-in registry of server N.
 registry() {
   local n=$1 method=$2 path=$3
@@ -20,21 +20,20 @@ pulled() {
   registry "$1" GET acme/web/manifests/v1 | cmp - "$home/manifest" && registry "$1" GET "acme/web/blobs/$(digest_of layer)" | cmp - "$home/layer"
 }
 equal() {
-  local all
-  all=$(for n in 1 2 3; do inside curl -sS --max-time 60 -X GET -H "authorization: Bearer $token" "http://127.0.0.1:9${n}40/v1/cluster" | jq .head_event_id; done | sort -u | wc -l)
-  [ "$all" = 1 ]
+  local first
+  first=$(head_of 1) && [ "$(head_of 2) $(head_of 3)" = "$first $first" ]
 }
 
-say "== three servers"
+begin_step up
 found 1
 join 2 1
 join 3 1
 until_true "three servers vote" voters 1 3
 
-say "== a write at a follower"
+begin_step follower_write
 org 3 via-follower >/dev/null
 
-say "== an image is pushed to server 1"
+begin_step push
 head -c 3000000 /dev/urandom >"$home/layer"
 echo '{"os": "linux", "architecture": "amd64"}' >"$home/config"
 for blob in layer config; do
@@ -43,7 +42,7 @@ done
 printf '{"schemaVersion": 2, "config": %s, "layers": [%s]}' "$(descriptor config.v1+json config)" "$(descriptor layer.v1.tar layer)" >"$home/manifest"
 registry 1 PUT acme/web/manifests/v1 -H 'content-type: application/vnd.oci.image.manifest.v1+json' --data-binary @"$home/manifest" >/dev/null
 
-say "== kill -9 the leader"
+begin_step leader_killed
 end 1 KILL
 began=$(date +%s%N)
 until_true "another server leads" org 2 after-the-kill
@@ -51,7 +50,7 @@ say "   written again after $((($(date +%s%N) - began) / 1000000)) ms"
 
 for n in 2 3; do until_true "server $n has what was pushed to server 1" pulled "$n"; done
 
-say "== it comes back"
+begin_step leader_returns
 start 1
 until_true "all three are at the same event" equal
 until_true "three servers vote" voters 2 3
@@ -61,27 +60,26 @@ done
 # field N NAME: a line of vt server status.
 field() { as_operator "$1" server status | sed -n "s/^$2: //p"; }
 
-say "== votes: vt cluster demote, promote"
+begin_step demote_and_promote
 as_operator 1 cluster demote server-3 >&2
 until_true "two servers vote" voters 1 2
 [ "$(field 3 voter_eligible)" = false ] || die "server 3 still may vote"
 as_operator 2 cluster promote server-3 >&2
 until_true "three servers vote again" voters 1 3
 
-say "== vt server recover-operator"
+begin_step recover_operator
 leader=0
 for n in 1 2 3; do if [ "$(field "$n" leads)" = true ]; then leader=$n; fi; done
 [ $leader != 0 ] || die "no server says that it leads"
 code=$(cat "$(./vt server recover-operator --data-dir "$home/$leader")")
 recovery="{\"code\": \"$code\", \"email\": \"owner@example.com\", \"password\": \"a new and long password\"}"
 token=$(api "$leader" POST /v1/bootstrap "$recovery" | jq -er .secret)
-if api "$leader" POST /v1/bootstrap "$recovery" >/dev/null; then die "a recovery code was good twice"; fi
+expect_refusal 22 already_bootstrapped api "$leader" POST /v1/bootstrap "$recovery"
 as_operator "$leader" orgs list >&2
 
-say "== the leader leaves: vt server leave"
+begin_step leader_leaves
 as_operator "$leader" server leave --yes >&2
-for _ in $(seq 600); do kill -0 "${pids[$leader]}" 2>/dev/null || break; sleep 0.1; done
-kill -0 "${pids[$leader]}" 2>/dev/null && die "server $leader left and did not stop"
+await 60 test ! -d "/proc/${pids[$leader]}" || die "server $leader left and did not stop"
 wait "${pids[$leader]}" || die "server $leader ended with $? after it left"
 unset "pids[$leader]"
 rest=()
@@ -89,24 +87,24 @@ for n in 1 2 3; do if [ "$n" != $leader ]; then rest+=("$n"); fi; done
 until_true "the other two vote" voters "${rest[0]}" 2
 until_true "they write" org "${rest[1]}" after-leave
 # shellcheck disable=SC2046
-refused "must join again" inside ./vt server run --data-dir "$home/$leader" --mode raft $(addresses "$leader")
+expect_refusal 5 "must join again" inside ./vt server run --data-dir "$home/$leader" --mode raft $(addresses "$leader")
 
-say "== one is removed: vt cluster remove"
+begin_step remove
 out=${rest[0]} last=${rest[1]}
 name=$(field "$out" name)
 as_operator "$last" cluster remove "$name" --yes >&2
 until_true "one server votes" voters "$last" 1
-refused stale_server as_operator "$out" server status
-refused quorum_unsafe as_operator "$last" cluster remove "$(field "$last" name)" --yes
+expect_refusal 6 stale_server as_operator "$out" server status
+expect_refusal 5 quorum_unsafe as_operator "$last" cluster remove "$(field "$last" name)" --yes
 until_true "the last one writes" org "$last" after-remove
 
-say "== it joins again, with an empty directory and its old name"
+begin_step rejoin
 end "$out" TERM
 rm -rf "${home:?}/$out"
 join "$out" "$last"
 until_true "two servers vote" voters "$last" 2
 
-say "== and is lost for good: vt server restore --from-survivor"
+begin_step restore_from_survivor
 cluster=$(api "$last" GET /v1/cluster | jq -r .id)
 end "$out" KILL
 is_stale() { [ "$(inside curl -sS --max-time 30 -H "authorization: Bearer $token" "http://127.0.0.1:9${last}40/v1/orgs" | jq -r .code)" = stale_server ]; }
@@ -115,4 +113,5 @@ end "$last" TERM
 inside ./vt server restore --data-dir "$home/$last" --from-survivor --confirm "$cluster" >&2
 start "$last"
 until_true "the survivor writes" org "$last" after-the-loss
+end_step
 echo "three servers: passed"

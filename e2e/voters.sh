@@ -57,46 +57,49 @@ same_state() {
   [ "$(sort -u "$home/states" | wc -l)" = 1 ]
 }
 
-say "== one server"
+begin_step one_voter
 found 1
 write_on &
 pids[100]=$!
-say "== three"
+begin_step three_voters
 join 2 1
 join 3 1
 votes 1 3
-say "== five"
+begin_step five_voters
 join 4 1
 join 5 1
 votes 1 5
 goes_on
 
-say "== kill -9 the leader and another"
+begin_step two_killed
 end 1 KILL
 end 5 KILL
 goes_on
-say "== one of them comes back, the other is lost and replaced"
+begin_step one_replaced
 start 1
 rm -rf "${home:?}/5"
 join 6 1
 until_true "server 6 votes instead of server 5" replaced 2 server-5 server-6
 goes_on
 
-say "== three"
+begin_step three_voters_again
 votes 2 3
 goes_on
 kill "${pids[100]}"
 wait "${pids[100]}" 2>/dev/null || true
 unset 'pids[100]'
 
-say "== what was written is there, once, on all"
+begin_step compare_writes
 until_true "all servers have the same" same_state 1 2 3 4 6
 jq -e .clean "$home/states" >/dev/null || die "the servers are not what their log says: $(head -n 1 "$home/states")"
 for n in 1 2 3 4 6; do
   # The last may have been written although nobody was told.
   names "$n" | grep ^written- | sort >"$home/names"
-  sort "$home/written" | comm -23 - "$home/names" | grep . && die "server $n lacks what it acknowledged"
-  [ -z "$(uniq -d "$home/names")" ] || die "server $n has something twice"
+  sort "$home/written" | comm -23 - "$home/names" >"$home/lost-on-$n"
+  expect_no_text "$home/lost-on-$n" .
+  uniq -d "$home/names" >"$home/duplicates-on-$n"
+  expect_no_text "$home/duplicates-on-$n" .
   [ $(($(wc -l <"$home/names") - $(written))) -le 1 ] || die "server $n has what nobody wrote"
 done
+end_step
 echo "voters: passed, $(written) writes"

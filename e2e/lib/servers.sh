@@ -1,6 +1,9 @@
 # Servers in Raft mode in a network namespace of their own, sourced by scripts that have sourced scripts/common.sh. Server N listens on
 # 127.0.0.1:9N40 (API), 9N41 (gRPC) and 9N42 (Raft); its data is $home/N.
 
+source e2e/lib/assert.sh
+source e2e/lib/steps.sh
+
 home=${VT_E2E_HOME:-$(mktemp -d /tmp/vt-servers-XXXXXX)}
 chmod 711 "$home"
 namespace=vt-e2e-raft-$$
@@ -17,6 +20,7 @@ finish() {
   ip netns pids "$namespace" 2>/dev/null | while read -r pid; do kill "$pid" 2>/dev/null || true; done
   for _ in $(seq 100); do [ -z "$(ip netns pids "$namespace" 2>/dev/null)" ] && break; sleep 0.1; done
   ip netns del "$namespace"
+  rm -rf "$work"
   [ "${VT_E2E_KEEP:-no}" = no ] && rm -rf "$home"
   exit $status
 }
@@ -87,11 +91,4 @@ as_operator() {
   local n=$1
   shift
   inside env VT_SERVER="http://127.0.0.1:9${n}40" VT_TOKEN="$token" XDG_CONFIG_HOME="$home/client" XDG_DATA_HOME="$home/client" XDG_STATE_HOME="$home/client" ./vt "$@"
-}
-# refused CODE COMMAND...: the command fails and says the code.
-refused() {
-  local code=$1 out
-  shift
-  if out=$("$@" 2>&1); then die "'$*' was not refused"; fi
-  case "$out" in *"$code"*) say "   refused: $code" ;; *) die "'$*' was refused otherwise: $out" ;; esac
 }
