@@ -5,23 +5,12 @@
 # VT_E2E_SLACK multiplies the time targets, for a busy machine.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-source e2e/lib/sitehost.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-fail}
-hosts_count=8
-hosts_ipv4=yes
-servers=(1 2 3)
+source e2e/lib/lab.sh
+use_lab cluster
 nodes=(4 5 6)
 edges=(4 5 6)
-client_host=7
-site_host=8
 ha_vms=(db-1 db-2)
 slack=${VT_E2E_SLACK:-1}
-nodes_begin failover
-source e2e/failover/cluster.sh
 source e2e/failover/timeline.sh
 source e2e/failover/steps.sh
 source e2e/failover/disks.sh
@@ -29,20 +18,27 @@ source e2e/failover/faults.sh
 source e2e/failover/disaster.sh
 source e2e/failover/backups.sh
 
-all_steps() { printf '%s\n' up site workloads disks node_killed node_returns node_cut_off drain_and_leader_killed false_alarms servers_destroyed restored_data backups summary; }
+all_steps() {
+  printf '%s\n' up site workloads disks node_killed node_returns node_cut_off drain_and_leader_killed false_alarms servers_destroyed restored_data \
+    backups summary second_copy
+}
+
+# The stages of this journey share their workloads, so they must be the last ones of the lab.
+lab_reset() { :; }
+
+all_run_vms() { api /v1/nodes | jq -e '.items | all(.connected and any(.inventory.drivers[]; .name == "qemu"))' >/dev/null; }
+
+step_up() {
+  join_machines
+  # The lab's earlier journeys run the same nodes with the container driver.
+  expect_within 120 all_run_vms
+}
 
 step_summary() {
   expect_no_violation
   stop_role TERM watcher
   expect_clean_timeline
   say "   $(jq -sr '"\(last.state) requests, of which \(map(select(.kind == "request")) | length) failed"' "$timeline")"
-}
-
-# nodes_end calls hosts_down, which must stop the site host first.
-eval "remove_namespaces() $(declare -f hosts_down | tail -n +2)"
-hosts_down() {
-  sitehost_down "$site_host"
-  remove_namespaces
 }
 
 run_steps failover "$@"

@@ -5,20 +5,12 @@
 # VT_E2E_FAULTS is the number of faults; the default is one of each kind.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-standby}
-hosts_count=7
-servers=(1 2 3)
+use_lab cluster
 nodes=(4 5 6)
 edges=()
-client_host=7
 agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin standby
-source e2e/failover/cluster.sh
 source e2e/postgres/common.sh
 source e2e/postgres/faults.sh
 
@@ -27,6 +19,7 @@ all_steps() { printf '%s\n' up create writer switchover resize console no_alerts
 field() { api "$(cat "$home/database")" | jq -er "$1"; }
 is() { field "$1" >/dev/null; }
 in_sync() { is '.status == "ready" and .standby.status == "in_sync"'; }
+is_offline() { api /v1/nodes | jq -e --arg name "node-$1" 'any(.items[]; .name == $name and .health == "offline")' >/dev/null; }
 # Sets the hosts $primary and $standby.
 locate() { read -r primary standby <<<"$(field '[.node, .standby.node] | map(ltrimstr("node-")) | join(" ")')"; }
 
@@ -54,15 +47,18 @@ expect_commits() {
   awk -v time="${2:-$EPOCHREALTIME}" '$2 < time { print $1 }' "$(ledger)" >"$work/acknowledged"
   sql "$1" 'SELECT n FROM ledger ORDER BY n' >"$work/stored"
   [ -s "$work/acknowledged" ] || fail "the app has committed nothing"
-  expect_equal "$(comm -23 "$work/acknowledged" "$work/stored" | wc -l)" 0 "the lost commits"
+  comm -23 "$work/acknowledged" "$work/stored" >"$work/lost"
+  expect_equal "$(wc -l <"$work/lost")" 0 "the lost commits"
   say "   $1 has all $(wc -l <"$work/acknowledged") acknowledged commits"
 }
 
 step_up() {
   build_images postgres17 stock_web
-  raft_cluster_up
+  join_machines
   push_images postgres17 stock_web
-  on "$client_host" python3 e2e/postgres/webhook.py fd99::7 9000 >"$home/alerts" 2>"$home/webhook.log" &
+  ip netns exec "$(host "$client_host")" python3 e2e/postgres/webhook.py fd99::7 9000 >"$home/alerts" 2>"$home/webhook.log" &
+  echo $! >"$home/webhook.pid"
+  disown
   operator config set 'alerts.private_hosts=["fd99::7/128"]' --yes >/dev/null
   operator alerts channels create hook --type webhook --url-stdin <<<'http://[fd99::7]:9000/' >/dev/null
 }
@@ -127,7 +123,10 @@ step_console() {
   expect_commits main
 }
 
-step_no_alerts() { expect_equal "$(jq -r .title "$home/alerts")" '' "the alerts of planned changes"; }
+step_no_alerts() {
+  kill -0 "$(cat "$home/webhook.pid")" || fail "the webhook receiver has exited"
+  expect_no_text "$home/alerts" .
+}
 
 # Each primary has its own backups.
 step_restore() {
@@ -155,7 +154,9 @@ step_forced() {
   expect_pause "$complete" 35
   power_off "$primary"
   reconnect "$standby"
-  expect_within 180 prints offline operator nodes describe "node-$primary"
+  expect_within 180 is_offline "$primary"
+  expect_exit 0 operator nodes describe "node-$primary"
+  expect_text "$work/out" offline
   expect_within 180 online 2
   show 5 postgres switchover main
   expect_text "$work/all" 'may lack the commits since'
@@ -179,7 +180,9 @@ step_remove() {
   expect_pause "$since" 12
   operator postgres detach main --app ledger --yes >/dev/null
   remove main
-  expect_equal "$(operator volumes list --format ids)" '' "the volumes"
+  expect_exit 0 operator volumes list --format ids
+  expect_no_text "$work/out" .
+  expect_exit 0 operator nodes label "node-$(cat "$home/writer")" zone-
   show 0 cluster verify
 }
 

@@ -1,36 +1,26 @@
 #!/usr/bin/env bash
-# Previews and CI sign-in in production mode: three servers (hosts 1-3), a node with containers and an edge (4), the CI runner (5), and
-# DNS, Pebble and an OIDC issuer (6). The jobs run the commands of samples/ci. Needs root, a mirror of Debian, micromamba and a built program.
+# Previews and CI sign-in in production mode: three servers (hosts 1-3), a node with containers and an edge (4), the CI runner (7), and
+# DNS, Pebble and an OIDC issuer (9). The jobs run the commands of samples/ci. Needs root, a mirror of Debian, micromamba and a built program.
 # e2e/previews.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-source e2e/lib/services.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-previews}
-hosts_count=6
-hosts_ipv4=yes
-servers=(1 2 3)
+# The checks count what the only node and the backup store contain, so this must be the first stage of the lab.
+use_lab cluster
 nodes=(4)
 edges=(4)
-client_host=5
-services_host=6
 agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin previews
-source e2e/failover/cluster.sh
 
 export VT_ORG=dev VT_PROJECT=stock VT_APP=web
 domain=apps.example.test
 zone=$home/services/root.zone
-issuer='https://[fd99::6]:8443'
+issuer="https://[fd99::$services_host]:8443"
 commit=0123456789abcdef0123456789abcdef01234567
-token_url="http://[fd99::6]:8081/token?sha=$commit"
+token_url="http://[fd99::$services_host]:8081/token?sha=$commit"
 pull_request='repository_id=42&event_name=pull_request'
 
-all_steps() { printf '%s\n' up database trust github refused gitlab deploy console servers many forks nothing_left; }
+all_steps() { printf '%s\n' up database trust github refused gitlab deploy console many forks nothing_left down; }
 
 fetch() { on "$client_host" curl -fsS --max-time 60 --cacert "$home/services/pebble-root.pem" "$@"; }
 sql() { operator postgres connect "$1" -- -qAt -v ON_ERROR_STOP=1 -c "$2" </dev/null; }
@@ -72,20 +62,14 @@ access_token() {
 
 step_up() {
   samples/images/build.sh postgres17 stock_web >"$home/images.log" 2>&1 || fail "the images could not be built"
-  hosts_up
   start_resolver
-  start_raft_server 1
   echo "_acme-challenge.$domain. NS ns.$domain." >>"$zone"
   kill -HUP "$(cat "$home/dns.pid")"
   start_pebble
   openssl genrsa -out "$home/services/issuer.key" 2048
   start_service issuer python3 e2e/lib/ci_issuer.py "$issuer" "$home/services"
-  expect_within 300 serves
-  cp "$home/server/ca.pem" "$home/server/master.key" "$home"
-  join_all
-  echo "Authorization: Bearer $(operator auth tokens create watcher --format ids)" >"$home/api-header"
-  mkdir "$home/store"
-  operator config set "backup.stores=[\"main=dir:$home/store\"]" edge.app_domain=$domain acme.directory=https://acme.example.test:14000/dir \
+  join_machines
+  operator config set edge.app_domain=$domain acme.directory=https://acme.example.test:14000/dir \
     {acme,ci}".trusted_ca=$(cat "$home/services/ca.pem")" "ci.issuers=[\"$issuer\"]" --yes >/dev/null
   show 0 certs wildcard manage --wait
   write_checkouts
@@ -207,8 +191,7 @@ step_gitlab() {
   expect_within 30 prints tiny fetch -u "any:$password" "$url"
   expect_within 90 holds "$(org_path)/envs/$(preview mr-1 env_id)/instances" 'any(.items[]; .sleep.state == "sleeping")'
   expect_equal "$(fetch -u "any:$password" "$url")" tiny "the response that wakes the preview"
-  expect_exit 22 fetch "$url"
-  expect_text "$work/err" 401
+  expect_refusal 22 'returned error: 401' fetch "$url"
   job 0 tiny "$(workflow gitlab stop-preview)" "${variables[@]}"
 }
 
@@ -243,11 +226,6 @@ up_range() {
     echo "preview $n" >"$home/tiny/index.html"
     github "$pull_request&run_id=$n" 0 tiny "vt preview up load-$n --builder buildah ${*:3}" 2>>"$home/jobs.log"
   done
-}
-
-step_servers() {
-  join_servers
-  expect_within 300 all_vote
 }
 
 step_many() {
@@ -286,5 +264,8 @@ step_nothing_left() {
   expect_equal "$(grep -c 'Added order' "$home/pebble.log")" 1 "the orders at the CA"
   expect_equal "$(sql main 'SELECT count(email) FROM visits')" 41 "the rows of the source"
 }
+
+# The certificate belongs to the cluster, and would outlive the org.
+step_down() { show 0 certs wildcard delete --yes; }
 
 run_steps previews "$@"

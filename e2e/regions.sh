@@ -14,6 +14,7 @@ hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-regions}
 hosts_count=9
 servers=(1 2 3)
 nodes=(4 5 6)
+edges=(4 5 6)
 clients=(7 8 9)
 client_host=7
 agent_flags=(--driver container --allow-weak-isolation)
@@ -47,6 +48,7 @@ step_up() {
   operator projects create regions >/dev/null
   operator apps create shop >/dev/null
   operator envs create prod >/dev/null
+  operator envs list --json | jq -er '.items[0] | "/v1/orgs/\(.org_id)/envs/\(.id)"' >"$home/env-path"
   operator secrets confirm --none --yes >/dev/null
   operator image push guest/build/samples/hello-1 "$image" >/dev/null
 }

@@ -12,7 +12,10 @@ back_up_and_drill() {
     fail "the overview does not show the policy and the drill of $2"
 }
 
-no_drill_remains() { ! { operator vms list && operator volumes list; } | grep -q drill-; }
+no_drill_remains() {
+  local listed
+  listed=$(operator vms list && operator volumes list) && [[ $listed == *"${ha_vms[0]}"*archive* && $listed != *drill-* ]]
+}
 volume_has_backup() { operator volumes backups policy "$1" --json | jq -e .item.last_backup >/dev/null; }
 
 blog_field() { operator sites get blog --json | jq -r ".item | $1"; }

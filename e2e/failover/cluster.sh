@@ -28,32 +28,19 @@ join_servers() {
   done
 }
 
-# The hosts, all servers and machines, a backup store, and the token for api().
-raft_cluster_up() {
-  hosts_up
+# Starts all servers with a backup store, and signs in. A joining server votes as soon as it has caught up.
+raft_servers_up() {
   start_raft_server 1
   expect_within 300 serves
-  cp "$home/server/ca.pem" "$home/server/master.key" "$home"
-  operator auth login --bootstrap-code-file "$home/server/bootstrap-code" --email owner@example.com --org dev >/dev/null
-  operator auth tokens create watcher --format ids >"$home/api-token"
-  echo "Authorization: Bearer $(cat "$home/api-token")" >"$home/api-header"
+  sign_in
+  cp "$home/server/master.key" "$home"
   mkdir "$home/store"
-  operator config set "backup.stores=[\"main=dir:$home/store\"]" >/dev/null
-  join_machines
+  operator config set "backup.stores=[\"main=dir:$home/store\"]" raft.promote_after_up_seconds=0 --yes >/dev/null
   join_servers
   expect_within 300 all_vote
 }
 
 all_vote() { [ "$(api /v1/servers | jq '[.items[] | select(.member == "voter" and .state == "online")] | length')" = ${#servers[@]} ]; }
-
-# api PATH: a GET from the first server that answers. It costs far less CPU than the CLI.
-api() {
-  local n
-  for n in "${servers[@]}"; do
-    ! on "$client_host" curl -sfg --max-time 3 --cacert "$home/ca.pem" -H "@$home/api-header" "https://[fd99::$n]:8440$1" || return 0
-  done
-  return 1
-}
 
 leader_host() {
   api /v1/servers | jq -er --arg id "$(api /v1/cluster | jq -r .leader_id)" '.items[] | select(.id == $id) | .addresses[0] | capture("::(?<n>[0-9]+)").n'
@@ -91,6 +78,6 @@ power_on() {
   else
     find "$run/$1" -mindepth 1 -delete
     start_agent "$1"
-    [[ " ${edges[*]} " != *" $1 "* ]] || start_edge "$1"
+    [ ! -d "$home/edge-$1" ] || start_edge "$1"
   fi
 }

@@ -2,6 +2,8 @@
 # shellcheck shell=bash disable=SC2154 # the journey sets the variables
 
 step_site() {
+  # The site host is never removed from the cluster.
+  spend_lab
   mirror_up "$client_host"
   sitehost_up "$site_host" installed
   operator sites settings set --preview-domain preview.example.test --wordpress-downloads-url "$mirror_url" --wordpress-api-url "$mirror_url" \
@@ -13,7 +15,7 @@ step_site() {
 }
 
 all_stored() {
-  operator cluster backups status --json | jq -e '.item | .state == "current" and .last_event_id == .head_event_id and .blobs_queued == 0' >/dev/null
+  api /v1/cluster/continuous-backup | jq -e '.state == "current" and .last_event_id == .head_event_id and .blobs_queued == 0' >/dev/null
 }
 
 # The store is set back to before the VM "late" was created, as if the servers had been lost within the backup's delay.

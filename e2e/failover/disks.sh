@@ -3,7 +3,10 @@
 
 disk_field() { api /v1/disks | jq -er ".items[] | select(.name == \"data\") | $1"; }
 has_no() { api "$1" | jq -e --arg name "$2" '.items | all(.name != $name)' >/dev/null; }
-no_disk_files() { [ -z "$(find "$home/pool" "$home"/agent-* -name 'disk_*' -print -quit)" ]; }
+no_disk_files() {
+  local found
+  found=$(find "$home/pool" "$home"/agent-* -name 'disk_*' -print -quit) && [ -z "$found" ]
+}
 
 # The sample's user cannot open a block device, so this VM has an image that runs as root.
 push_root_image() {

@@ -57,7 +57,7 @@ step_drain_and_leader_killed() {
 
 # The instances of a suspect node are shown as unknown, and are not replaced.
 expect_no_failover() {
-  ! happened '.kind == "process" or (.kind == "instance" and .state != "ready" and .state != "unknown") or (.kind == "node" and .state == "offline")' ||
+  never_happened '.kind == "process" or (.kind == "instance" and .state != "ready" and .state != "unknown") or (.kind == "node" and .state == "offline")' ||
     { print_timeline; fail "$1 caused a failover"; }
   expect_no_violation
   say "   no failover after $1"
@@ -96,4 +96,31 @@ step_false_alarms() {
   VT_TOKEN=$(cat "$home/api-token") expect_exit 0 operator projects create after-the-pause --server "https://[fd99::$paused]:8440"
   expect_no_failover "a pause of the leader for 70 s"
   show 0 cluster members
+}
+
+# A subshell, so that a failed check does not end the journey.
+check_timeline() (expect_clean_timeline)
+
+# Tests the watcher: a process in the cgroup of db-1 on a second node must fail the check that the other steps rely on.
+step_second_copy() {
+  # shellcheck disable=SC2034 # timeline.sh reads it
+  local timeline=$home/second-copy.jsonl spare group
+  spare=$(printf '%s\n' "${nodes[@]}" | grep -vx -e "$(host_of_vm db-1)" -e "$(host_of_vm db-2)")
+  group=/sys/fs/cgroup/pids
+  [ -d $group ] || group=/sys/fs/cgroup
+  group+=/vt-vms-vtw$tag$spare/$(vm_field db-1 .id)-copy
+  stop_role TERM watcher
+  mark
+  start_watcher
+  expect_no_violation
+
+  mkdir -p "$group"
+  start_background second-copy "$spare" sleep 120
+  cat "$home/second-copy.pid" >"$group/cgroup.procs"
+  expect_within 30 happened ".kind == \"violation\" and .name == \"db-1\" and .state == \"runs twice\" and (.node | contains(\"node-$spare\"))"
+  expect_refusal 1 'violation.* found a match' check_timeline
+
+  stop_role TERM watcher
+  stop_role TERM second-copy
+  expect_within 10 rmdir "$group"
 }

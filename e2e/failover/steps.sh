@@ -4,13 +4,6 @@
 export VT_ORG=dev VT_PROJECT=failover VT_APP=shop VT_ENV=prod
 image=$registry/dev/hello:1
 
-# show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see. $work/all has both outputs.
-show() {
-  say "   \$ vt ${*:2}"
-  expect_exit "$1" operator "${@:2}"
-  cat "$work/err" "$work/out" | tee "$work/all" | sed 's/^/     /' >&2
-}
-
 vm_field() { api /v1/vms | jq -er --arg name "$1" ".items[] | select(.name == \$name) | $2"; }
 node_field() { api /v1/nodes | jq -er --arg name "node-$1" ".items[] | select(.name == \$name) | $2"; }
 host_of_node() { api /v1/nodes | jq -er --arg id "$1" '.items[] | select(.id == $id) | .name | ltrimstr("node-")'; }
@@ -25,14 +18,10 @@ guard_has_own_cgroup() { grep -qs . /sys/fs/cgroup/{,pids/}"vt-vms-vtw$tag$1/lea
 ready_on() { api "$(jq -r .instances_path "$home/watch.json")" | jq -r '.items[] | select(.status == "ready") | .node_id'; }
 spread_over() { [ "$(ready_on | sort -u | wc -l) $(ready_on | wc -l)" = "$1 ${#nodes[@]}" ]; }
 
-step_up() {
-  samples/hello/build.sh 1 >&2
-  raft_cluster_up
-}
-
 # One instance per node, and the HA VMs of $ha_vms, which must not share a node.
-step_workloads() {
+create_workloads() {
   local vm
+  samples/hello/build.sh 1 >&2
   operator projects create failover >/dev/null
   operator apps create shop >/dev/null
   operator envs create prod >/dev/null
@@ -49,11 +38,15 @@ step_workloads() {
     in_vm "$vm" "echo data of $vm >/srv/mine && busybox sync"
     show 0 vms backup "$vm" --wait
   done
+  touch "$home/has-workloads"
+}
+
+step_workloads() {
+  [ -f "$home/has-workloads" ] || create_workloads
   start_watcher
   expect_within 120 spread_over ${#nodes[@]}
   expect_within 60 all_protected
   expect_within 30 guard_has_own_cgroup "$(host_of_vm db-1)"
-  expect_within 30 grep -q '"kind": "process".*"present"' "$timeline"
 }
 
 # expect_failover HOST VM: the host failed at the mark.

@@ -10,9 +10,11 @@ start_watcher() {
     jq -s --arg home "$home" --arg env "$env" --arg servers "${servers[*]}" --arg edges "${edges[*]}" '{
       servers: $servers | split(" ") | map("[fd99::\(.)]:8440"), edges: $edges | split(" ") | map("[fd99::\(.)]:8080"),
       ca_file: "\($home)/ca.pem", token_file: "\($home)/api-token", instances_path: $env, cgroups: add}' >"$home/watch.json"
+  : >"$timeline"
   (as_node "$client_host" /usr/bin/python3 e2e/failover/watch.py "$home/watch.json") >>"$timeline" 2>>"$home/watcher.log" &
   echo $! >"$home/watcher.pid"
   disown
+  expect_within 30 grep -q '"kind": "process".*"present"' "$timeline"
 }
 
 # mark: later questions are about the time since this call.
@@ -27,6 +29,7 @@ instances_before_mark() {
 }
 
 happened() { [ "$(since_mark "any($1)")" = true ]; }
+never_happened() { [ "$(since_mark "any($1)")" = false ]; }
 
 # expect_event WHAT TARGET_SECONDS CONDITION: waits for an entry and prints its time. A run on a busy machine sets $slack, which multiplies the target.
 expect_event() {
@@ -45,7 +48,7 @@ print_failed_requests() {
 # expect_failed_requests_within SECONDS: no request failed later than this after the mark.
 expect_failed_requests_within() {
   print_failed_requests
-  ! happened ".kind == \"request\" and .time > $1 * $slack" || fail "requests failed later than $1 s"
+  never_happened ".kind == \"request\" and .time > $1 * $slack" || fail "requests failed later than $1 s"
 }
 
 expect_no_violation() {
@@ -54,7 +57,8 @@ expect_no_violation() {
 }
 
 expect_clean_timeline() {
-  ! grep '"kind": "violation"' "$timeline" >&2 || fail "the watcher saw a violation"
+  expect_text "$timeline" '"kind": "process"'
+  expect_no_text "$timeline" '"kind": "violation"'
 }
 
 print_timeline() {

@@ -23,6 +23,7 @@ from typing import Any
 MAX_SECONDS = 3600
 # How long the API may report a VM as running without a process: the time to suspect a node, with a margin.
 MAX_UNTRUE_SECONDS = 15
+CGROUP_ROOTS = ("/sys/fs/cgroup", "/sys/fs/cgroup/pids")
 
 
 @dataclass(frozen=True)
@@ -135,6 +136,10 @@ class Watcher:
             if vm.id not in migrating:
                 self.print_change("violation", vm.name, "runs twice", ",".join(hosts))
 
+    def finish(self) -> None:
+        self.judge(self.unexplained.copy(), set())
+        self.print("summary", "requests", str(self.requests))
+
     def check_status(self, vm: Vm) -> None:
         hosts = self.hosts_of(vm)
         if vm.status == "running" and vm.node not in hosts or vm.status == "stopped" and hosts:
@@ -149,7 +154,7 @@ class Watcher:
         return [
             node
             for node, cgroup in self.settings.cgroups.items()
-            if any(has_process(group) for root in ("/sys/fs/cgroup", "/sys/fs/cgroup/pids") for group in Path(root, cgroup).glob(f"*{unique}*"))
+            if any(has_process(group) for root in CGROUP_ROOTS for group in Path(root, cgroup).glob(f"*{unique}*"))
         ]
 
     def check_processes(self) -> None:
@@ -190,8 +195,7 @@ def main(settings_file: str) -> None:
         schedule = ((watcher.send_request, 0.1), (watcher.poll_api, 0.5), (watcher.check_processes, 0.2))
         for loop in [pool.submit(repeat, action, pause, stop) for action, pause in schedule]:
             loop.result()
-    watcher.judge(watcher.unexplained.copy(), set())
-    watcher.print("summary", "requests", str(watcher.requests))
+    watcher.finish()
 
 
 if __name__ == "__main__":

@@ -63,6 +63,8 @@ run_fault() {
 
 step_faults() {
   local probe round kind failovers=0
+  # The nodes can count as flapping afterwards, and placement then avoids them for ten minutes or more.
+  spend_lab
   probe_members >"$home/timelines" &
   probe=$!
   expect_within 30 test -s "$home/timelines"

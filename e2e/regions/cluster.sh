@@ -10,17 +10,16 @@ regions_up() {
   on 1 "$vt_program" server init --mode raft "${options[@]}" --region "$(region_of 1)" >>"$home/server.log" 2>&1
   start_raft_server 1
   expect_within 300 serves
-  cp "$home/server/ca.pem" "$home/server/master.key" "$home"
-  operator auth login --bootstrap-code-file "$home/server/bootstrap-code" --email owner@example.com --org dev >/dev/null
-  echo "Authorization: Bearer $(operator auth tokens create watcher --format ids)" >"$home/api-header"
+  sign_in
+  cp "$home/server/master.key" "$home"
   for n in "${servers[@]:1}"; do
     server_options "$n"
-    enroll server "$n" server join "${options[@]}" --ca "$home/ca.pem" --master-key "$home/master.key"
+    enroll_in_region server "$n" server join "${options[@]}" --ca "$home/ca.pem" --master-key "$home/master.key"
     start_raft_server "$n"
   done
   for n in "${nodes[@]}"; do
-    enroll node "$n" agent enroll --data-dir "$home/agent-$n" --ca-file "$home/ca.pem"
-    enroll edge "$n" edge enroll --data-dir "$home/edge-$n" --ca-file "$home/ca.pem" --address "fd99::$n"
+    enroll_in_region node "$n" agent enroll --data-dir "$home/agent-$n" --ca-file "$home/ca.pem"
+    enroll_in_region edge "$n" edge enroll --data-dir "$home/edge-$n" --ca-file "$home/ca.pem" --address "fd99::$n"
     mkdir -p "$run/$n"
     start_agent "$n"
     start_edge "$n"
@@ -29,15 +28,15 @@ regions_up() {
   expect_within 300 online ${#nodes[@]}
 }
 
-# enroll KIND HOST COMMAND...
-enroll() {
+# enroll_in_region KIND HOST COMMAND...
+enroll_in_region() {
   operator tokens create --kind "$1" --format ids >"$home/token"
   on "$2" "$vt_program" "${@:3}" --server '[fd99::1]:8441' --token-file "$home/token" --name "$1-$(region_of "$2")" --region "$(region_of "$2")" >&2
 }
 
 # instances: prints the live instances with their regions, and remembers the region of each for requests().
 instances() {
-  operator instances list --json | jq -c --argjson nodes "$(api /v1/nodes | jq '.items | map({(.id): .region}) | add')" \
+  api "$(cat "$home/env-path")/instances?limit=200" | jq -c --argjson nodes "$(api /v1/nodes | jq '.items | map({(.id): .region}) | add')" \
     '.items[] | select(.status != "stopped") | {id, process: .process_type, status, region: $nodes[.node_id // ""]}' | tee -a "$home/instances"
 }
 # placed PROCESS REGIONS: whether its instances are all ready, and in exactly these regions, by name.
@@ -53,7 +52,7 @@ pids_of() {
   done | sort -n | awk 'NR <= 2 { print $2 }'
 }
 
-region_is() { operator regions status --json | jq -e --arg name "$1" --arg state "$2" 'any(.items[]; .name == $name and .state == $state)' >/dev/null; }
+region_is() { api /v1/regions | jq -e --arg name "$1" --arg state "$2" 'any(.items[]; .name == $name and .state == $state)' >/dev/null; }
 
 # mark NAME: remembers the time and the last event, for since(), requests() and events().
 mark() {
@@ -65,12 +64,16 @@ since() { jq -n "now - $(cat "$home/$1.time") | round"; }
 
 events_after() {
   local after=$1 page
-  while page=$(api "/v1/cluster/events?limit=1000&after_event_id=$after") && jq -ce '.items[]' <<<"$page"; do
+  while page=$(api "/v1/cluster/events?limit=1000&after_event_id=$after"); do
+    [ "$(jq '.items == []' <<<"$page")" != true ] || return 0
+    jq -ce '.items[]' <<<"$page" || return
     after=$(jq .next_after_event_id <<<"$page")
+    [ "$after" != null ] || return 0
   done
+  return 1
 }
-# events MARK CONDITION: counts the events since then.
-events() { events_after "$(cat "$home/$1.event")" | jq -s "map(select($2)) | length"; }
+# events MARK CONDITION: counts the events since then. Prints nothing if they cannot be read.
+events() { events_after "$(cat "$home/$1.event")" >"$work/events" && jq -s "map(select($2)) | length" "$work/events"; }
 elections() { events "$1" '.event_type == "cluster.leader_changed"'; }
 
 # requests MARK FILTER: applies a jq filter to the array of requests since then. Their times count from the mark, and "to" is the region that served.
