@@ -8,6 +8,7 @@ cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
+source e2e/lib/steps.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-install}
 hosts_count=5
 hosts_ipv4=yes
@@ -48,10 +49,23 @@ printed() { grep -m1 -- "$1" "$home/setup.out" | sed 's/^ *//'; }
 
 fetch() { on $laptop curl -sSf --max-time 60 --cacert "$roots" "$@"; }
 app_answers() { prints 'hello from vt' fetch "$@" "$(cat "$home/url")"; }
-nodes_online() { [ "$(as_user_on $laptop 'vt nodes list --json' 2>/dev/null | jq '[.items[] | select(.health == "online")] | length')" = "$1" ]; }
 vm_pids() { as_root_on "$1" pgrep qemu-system || true; }
-ready_instances() { [ "$(as_user_on $laptop 'vt instances list --json' 2>/dev/null | jq '[.items[] | select(.status == "ready")] | length')" = "$1" ]; }
 has_monitoring_files() { expect_exit 0 diff -r monitoring "$(machine_root "$1")/usr/lib/vt/current/share/monitoring"; }
+
+# api MACHINE PATH: a GET as the operator. Waits use it, because it starts no JVM.
+api() {
+  on $laptop curl -sf --max-time 10 --cacert "$(machine_root $first)/var/lib/vt/server/ca.pem" \
+    -H "Authorization: Bearer $(cat "$home/token")" "https://192.0.2.$1:8440$2"
+}
+# lists MACHINE PATH COUNT CONDITION
+lists() { [ "$(api "$1" "$2" | jq "[.items[] | select($4)] | length")" = "$3" ]; }
+# nodes_online COUNT [MACHINE]
+nodes_online() { lists "${2:-$first}" /v1/nodes "$1" '.health == "online"'; }
+ready_instances() {
+  local org env
+  org=/v1/orgs/$(api $first /v1/orgs | jq -er '.items[0].id') && env=$(api $first "$org/envs" | jq -er '.items[0].id') &&
+    lists $first "$org/envs/$env/instances" "$1" '.status == "ready"'
+}
 
 # browser PATH JSON [CURL_OPTION...]: a request of the console.
 browser() {
@@ -97,6 +111,7 @@ step_machines() {
   local n
   for n in $first $second $laptop; do
     machine_boot "$n"
+    expect_exit 0 as_user_on "$n" 'command -v curl'
     expect_exit 1 as_user_on "$n" 'command -v java'
   done
   give $first distribution/target/vt_*_amd64.deb
@@ -131,7 +146,8 @@ step_ports() {
   refused_for_web_ports $first 'sudo vt setup --allow-emulation'
   run 1 $first "echo n | script -qec 'sudo vt setup' /dev/null"
   expect_text "$work/all" 'Use containers\?'
-  [ -z "$(as_root_on $first find /etc/vt /var/lib/vt/server -mindepth 1)" ] || fail "a refused setup changed the machine"
+  expect_exit 0 as_root_on $first find /etc /var/lib -path '/etc/vt/*' -o -path '/var/lib/vt/server/*'
+  expect_no_text "$work/out" .
 }
 
 step_first() {
@@ -142,6 +158,7 @@ step_first() {
   expect_text "$home/setup.out" 'software emulation'
   prints '<title>' fetch "https://$domain:8440/" || fail "the console does not load with the certificate from ACME"
   run 0 $first 'vt nodes list'
+  as_user_on $first 'vt auth tokens create watcher --format ids' > "$home/token"
   has_monitoring_files $first
   local limit unit score
   for limit in vt-server:3.0 vt-edge:3.0 vt-agent:6.5; do
@@ -163,6 +180,7 @@ step_laptop() {
   browser /v1/auth/invitations/accept "{\"token\": \"$(printed '/invite#' | sed 's/.*#//')\", \"password\": \"correct horse battery\"}" >/dev/null
   follow $laptop laptop
   expect_within 120 nodes_online 2
+  run 0 $laptop 'vt nodes list'
   run 2 $laptop 'vt server run'
   expect_text "$work/all" 'client archive'
   run 0 $laptop 'JAVA_TOOL_OPTIONS=-XX:AOTMode=on vt version'
@@ -194,7 +212,8 @@ step_repeat() {
   before=$(as_root_on $first systemctl show -p MainPID vt-server vt-agent vt-edge)
   run 0 $first 'sudo vt setup'
   [ "$(as_root_on $first systemctl show -p MainPID vt-server vt-agent vt-edge)" = "$before" ] || fail "a repeated setup restarted a service"
-  ! grep -q '/invite#' "$work/all" || fail "a repeated setup offered to reset the password"
+  expect_text "$home/setup.out" '/invite#'
+  expect_no_text "$work/all" '/invite#'
   run 0 $second "$(printed 'vt setup --join')"
   run 1 $second 'sudo vt setup'
   run 1 $second "$(printed 'vt setup --join' | sed 's/sha256:..../sha256:0000/')"
@@ -217,7 +236,10 @@ next_package() {
 }
 
 runs_next() { prints '\+next/runtime' as_root_on "$1" sh -c "readlink /proc/\$(systemctl show --value -p MainPID $2)/exe"; }
-only_next_runs() { ! as_root_on "$1" sh -c 'readlink /proc/[0-9]*/exe; :' | grep /usr/lib/vt/ | grep -v '+next/' >/dev/null; }
+only_next_runs() {
+  as_root_on "$1" sh -c 'readlink /proc/[0-9]*/exe; :' |
+    awk '/\/usr\/lib\/vt\// { if (/\+next\//) new++; else old++ } END { exit old || !new }'
+}
 
 step_upgrade() {
   follow $laptop operate
@@ -232,7 +254,7 @@ step_upgrade() {
     rm "$(machine_root "$n")"/home/ops/vt_*.deb
     give "$n" "$package"
     follow "$n" upgrade
-    runs_next "$n" vt-agent || expect_within 30 runs_next "$n" vt-agent
+    expect_within 30 runs_next "$n" vt-agent
     expect_within 300 only_next_runs "$n"
     expect_within 300 nodes_online 2
   done
@@ -314,6 +336,7 @@ step_edge() {
 }
 
 step_remove() {
+  expect_exit 0 as_root_on $second pgrep 'java|qemu-system|wireguard-go'
   run 0 $second 'sudo apt remove -y vt'
   expect_exit 1 as_root_on $second pgrep 'java|qemu-system|wireguard-go'
   expect_exit 1 as_root_on $second test -e /usr/lib/vt
@@ -332,7 +355,6 @@ step_archive() {
 
 # via_third COMMAND: runs a client command as the operator, against the third server.
 via_third() { as_user_on $third "VT_SERVER=https://192.0.2.$third:8440 VT_CA_FILE=ca.pem VT_TOKEN=\$(cat token) vt $1"; }
-count_via_third() { [ "$(via_third "$2 --json" 2>/dev/null | jq "[.items[] | select($3)] | length")" = "$1" ]; }
 edge_follows_another() { prints "\"server\" : \"192.0.2.[$second$third]:" as_root_on $first vt edge status --data-dir /var/lib/vt/edge; }
 
 # The second machine is a node already, and the third is new.
@@ -350,9 +372,8 @@ step_servers() {
   run 0 $third "${joins[1]}"
   run 0 $third "${joins[1]}"
   run 0 $first 'sudo vt setup'
-  as_user_on $first 'vt auth tokens create third --format ids' > "$work/token"
-  give $third "$work/token" "$(machine_root $first)/var/lib/vt/server/ca.pem"
-  expect_within 300 count_via_third 3 'cluster servers' '.member == "voter"'
+  give $third "$home/token" "$(machine_root $first)/var/lib/vt/server/ca.pem"
+  expect_within 300 lists $third /v1/servers 3 '.member == "voter"'
 
   # Both agents and the edge were configured with the first server only. After their restart, only the others can have served them.
   as_root_on $first systemctl stop vt-server
@@ -362,7 +383,7 @@ step_servers() {
     as_root_on "$n" sh -c 'systemctl stop vt-agent && rm /var/lib/vt/agent/plan.json && systemctl start vt-agent'
     expect_within 300 as_root_on "$n" test -s /var/lib/vt/agent/plan.json
   done
-  expect_within 300 count_via_third 2 'nodes list' '.health == "online"'
+  expect_within 300 nodes_online 2 $third
   expect_exit 0 via_third 'projects create without-first --org main'
   as_root_on $first systemctl start vt-server
 }
@@ -385,7 +406,7 @@ step_password() {
     expect_exit 0 post_to_third /v1/auth/invitations/accept "{\"token\": \"$(sed -n 's/.*invite#//p' "$work/all")\", \"password\": \"$password\"}"
     expect_exit 0 post_to_third /v1/auth/login "{\"email\": \"you@example.test\", \"password\": \"$password\"}"
   done
-  expect_within 30 count_via_third 2 'api GET /v1/audit?action=bootstrap.reset_password' true
+  expect_within 30 lists $third '/v1/audit?action=bootstrap.reset_password' 2 true
 }
 
 finish() {
@@ -394,7 +415,7 @@ finish() {
     for n in $first $second; do as_root_on "$n" journalctl --no-pager -u 'vt-*' -n "${VT_E2E_TAIL:-30}" -o cat >&2 || true; done
   fi
   [ ! -f "$home/load.pid" ] || { kill "$(cat "$home/load.pid")" && rm "$home/load.pid"; } || true
-  if [ "${VT_E2E_KEEP:-no}" = no ]; then
+  if ! keeps_hosts $status; then
     for n in $third $laptop $second $first; do machine_delete "$n"; done
     for file in "$home"/*.pid; do [ ! -f "$file" ] || kill "$(cat "$file")" || true; done
     hosts_down
@@ -408,11 +429,7 @@ finish() {
 
 compgen -G 'distribution/target/vt_*_amd64.deb' >/dev/null || die "there is no package; run ./dev package"
 trap finish EXIT
+touch "$home/.hosts"
 [ $# -gt 0 ] || set -- "${all_steps[@]}"
-for step in "$@"; do
-  began=$SECONDS
-  say "== $step"
-  "step_$step"
-  say "   ok, $((SECONDS - began)) s"
-done
+run_named_steps "$@"
 echo "install: passed"

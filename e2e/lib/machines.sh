@@ -8,22 +8,21 @@ machine_boot_arguments=()
 # Controllers of cgroup v1 in which a machine gets its own cgroup.
 machine_controllers=()
 
+build_machine_image() {
+  local mirror
+  mirror=$(debian_source "$machine_suite")
+  unshare --mount --propagation private mmdebstrap --quiet --variant=minbase --include="$packages" --dpkgopt=force-unsafe-io \
+    --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
+    "$machine_suite" "$1" "$mirror"
+}
+
 # Prints the directory of a Debian root without a JDK. The machines cannot reach a mirror, so it has the package's dependencies.
 machine_image() {
-  local packages image
+  local packages
   packages=$(sed -n 's/^Depends: //p' distribution/packaging/debian/control | sed 's/ ([^)]*)//g; s/ //g')
   packages+=,systemd-sysv,dbus,sudo,curl,procps,bubblewrap,wireguard-go,tayga
   packages=$(printf '%s\n' "${packages//,/$'\n'}" "${machine_packages[@]}" | sort -u | paste -sd,)
-  image=$(readlink -f guest/build)/machines/$machine_suite-$(sha256sum <<< "$packages" | cut -c1-12)
-  if [ ! -d "$image" ]; then
-    say "building a Debian root for the machines"
-    mkdir -p "$(dirname "$image")"
-    unshare --mount --propagation private mmdebstrap --quiet --variant=minbase --include="$packages" --dpkgopt=force-unsafe-io \
-      --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
-      "$machine_suite" "$image.$$" "$(debian_source "$machine_suite")" >&2 || die "mmdebstrap could not build $image"
-    mv "$image.$$" "$image"
-  fi
-  echo "$image"
+  fixture "machine-$machine_suite" build_machine_image "$packages"
 }
 
 # machine_cgroups N: the machine's own cgroups. Two systemd instances in one cgroup would stop each other's services.
@@ -78,11 +77,11 @@ machine_boot() {
   as_root_on "$1" sh -c 'mount --bind /proc/sys/user /proc/sys/user && mount -o remount,bind,rw /proc/sys/user'
 }
 
-# as_root_on N COMMAND...
+# as_root_on N COMMAND...: exits with 255 if the machine is off, which a check cannot mistake for the command's failure.
 as_root_on() {
   local init
-  [ -f "$home/machine-$1/pid" ] || return 1
-  init=$(pgrep -P "$(cat "$home/machine-$1/pid")" -x systemd) || return 1
+  [ -f "$home/machine-$1/pid" ] || return 255
+  init=$(pgrep -P "$(cat "$home/machine-$1/pid")" -x systemd) || return 255
   (
     # nsenter joins the cgroup namespace, but not its cgroups.
     for controller in "${machine_controllers[@]}"; do
