@@ -8,6 +8,7 @@ cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
+source e2e/lib/steps.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-rented}
 hosts_count=4
 hosts_ipv4=yes
@@ -39,7 +40,7 @@ finish() {
       kvm_host_is_off "$n" || on_kvm_host "$n" "sudo journalctl --no-pager -u vt-agent -n ${VT_E2E_TAIL:-30} -o cat" >&2 < /dev/null || true
     done
   fi
-  if [ "${VT_E2E_KEEP:-no}" = no ]; then
+  if ! keeps_hosts $status; then
     machine_delete template
     machine_delete $first
     hosts_down
@@ -53,11 +54,7 @@ finish() {
 
 compgen -G 'distribution/target/vt_*_amd64.deb' > /dev/null || die "there is no package; run ./dev package"
 trap finish EXIT
+touch "$home/.hosts"
 [ $# -gt 0 ] || set -- "${all_steps[@]}"
-for step in "$@"; do
-  began=$SECONDS
-  say "== $step"
-  "step_$step"
-  say "   ok, $((SECONDS - began)) s"
-done
+run_named_steps "$@"
 echo "rented: passed"

@@ -65,17 +65,10 @@ step_serve() {
   add_note 'written in a VM'
 }
 
-# has_snapshot NODE: for a VM with the web process's memory.
-has_snapshot() {
-  prints "memory_bytes=$((192 << 20)) " on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"'
-}
-
 step_outbound() {
   local node
   node=$(node_of web)
   [ "$node" != "$(node_of redis)" ] || fail "Redis should run on the other node"
-  # Until the snapshot is made, its VM takes the emulated host's only CPU for so long that the app's calls can time out.
-  expect_slowly 900 has_snapshot "$node"
   expect_outbound "192.0.2.${node#kvm-}"
 }
 
@@ -85,7 +78,8 @@ step_private_range() {
   # The node reaches the host, so only vt can keep the app from it.
   expect_exit 0 on_kvm_host "${node#kvm-}" "curl -sSf --max-time 60 http://$private_api/"
   visit /call/private
-  expect_text "$work/out" '^failed: '
+  # The node drops the packets, so the app's own timeout ends the call.
+  expect_text "$work/out" '^failed: The operation was aborted'
   operator "vt config set 'network.allowed_private_ranges=[\"${private_api%.*}.0/24\"]' --yes"
   expect_slowly 180 prints "at $private_api called from" fetch "https://notes.$domain/call/private"
   visit /call/private
@@ -93,6 +87,10 @@ step_private_range() {
 
 # starts NODE COUNTER
 starts() { query "nodes describe $1 --events 0" ".item.observed.starts.$2"; }
+# has_snapshot NODE: for a VM with the web process's memory.
+has_snapshot() {
+  prints "memory_bytes=$((192 << 20)) " on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"'
+}
 counted() { [ "$(starts "$1" "$2")" -gt "$3" ]; }
 
 step_snapshot() {

@@ -16,7 +16,7 @@ step_vm() {
   in_vm 'busybox grep -m1 ^flags /proc/cpuinfo; cat /sys/devices/system/clocksource/*/available_clocksource'
   expect_text "$work/out" '^flags.* hypervisor'
   expect_text "$work/out" 'kvm-clock'
-  ! grep -Eqw 'svm|vmx' "$work/out" || fail "the guest sees nested virtualization"
+  expect_no_match -Ew 'svm|vmx' "$work/out"
 }
 
 # The guest reads its clock at some time during the command.
