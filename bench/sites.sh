@@ -19,7 +19,7 @@ step_bench_create() {
 # requests_per_second PATH
 requests_per_second() {
   on 1 wrk --threads 1 --connections 32 --duration 5s --header "Host: $(site_field bench '.url | sub("^https?://"; "")')" "http://192.0.2.$site_host$1" >"$work/wrk"
-  ! grep -q Non-2xx "$work/wrk" || fail "requests for $1 failed"
+  expect_no_text "$work/wrk" Non-2xx
   awk '/^Requests.sec/ { print int($2) }' "$work/wrk"
 }
 
@@ -94,6 +94,6 @@ step_bench_clone() {
   done
 }
 
-set -- up provision bench_create bench_cache bench_clone
+set -- bench_create bench_cache bench_clone
 # shellcheck source=e2e/sites.sh
 source "$(dirname "$0")/../e2e/sites.sh"

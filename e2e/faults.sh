@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Three servers (or VT_FAULTS_SERVERS=5) as processes in network namespaces, faults from a seed, concurrent clients, and a checker of what they saw.
 # VT_FAULTS_GAP_SECONDS=3: for how long nobody may write after a leader was killed.
-# e2e/faults.sh [SEED [SECONDS [KIND,...]]], kinds as in FaultKind. Needs root, a built program and simulation's classes (./dev test faults does both).
+# e2e/faults.sh [SEED [SECONDS [KIND,...]]], kinds as in FaultKind. Needs root and a built program.
 # All devices and mounts live in the namespaces that are made here, so that removing these removes everything.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
@@ -52,7 +52,9 @@ done
 
 begin_step faults
 jars=$(printf "%s:" "$PWD"/distribution/target/dist/lib/*.jar)
-ip netns exec "$hub" "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx256m -cp "simulation/target/classes:${jars%:}" \
+"$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 -proc:none -parameters -cp "${jars%:}" -sourcepath simulation/src/main/java -d "$home/classes" \
+  simulation/src/main/java/dev/vt/simulation/run/FaultsMain.java
+ip netns exec "$hub" "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xmx256m -cp "$home/classes:${jars%:}" \
   dev.vt.simulation.run.FaultsMain "$PWD/vt" "$home" "$seed" "$seconds" "$kinds" "${hosts[@]}" &
 harness=$!
 wait "$harness"

@@ -1,87 +1,53 @@
-"""Reads the table of test stages.
+"""Answers the runner's questions about the table of test stages.
 
-stages.py plan MINUTES ROTATION   prints the further stages that fit, given the changed paths on standard input
-stages.py contributing            rewrites the table in CONTRIBUTING.md
-stages.py slowest SINCE           prints the slowest test classes of the reports written since that Unix time
+stages.py select NAME...            prints the stages with these names, labs or prefixes; "default" and "release" are sets
+stages.py labs STAGE...             prints a line for each lab, with its stages, in the order in which the labs should start
+stages.py ci MINUTES                prints the stages that CI runs after the default ones
+stages.py turns                     prints the stages and minutes of each turn of the rotation
+stages.py report RESULTS STAGE...   prints the table of results, and fails unless all stages passed
+stages.py steps RESULTS STAGE...    prints the time of each step
+stages.py slowest SINCE             prints the slowest test classes of the reports written since that Unix time
 """
 
-import re
+import os
 import sys
-from collections.abc import Sequence
-from dataclasses import dataclass
-from enum import Enum
 from pathlib import Path
-from xml.etree import ElementTree
+
+import rotation
+import stage_results
+import stage_table
 
 ROOT = Path(__file__).resolve().parent.parent
-CONTRIBUTING = ROOT / "CONTRIBUTING.md"
-SLOWEST_SHOWN = 10
-
-
-class StageSet(Enum):
-    DEFAULT = "default"
-    EXTENDED = "extended"
-    FURTHER = "further"
-    MANUAL = "manual"
-
-
-@dataclass(frozen=True)
-class Stage:
-    name: str
-    set: StageSet
-    minutes: int
-    tag: str
-    paths: tuple[str, ...]
-    description: str
-
-
-def read() -> list[Stage]:
-    stages = []
-    for line in (ROOT / "scripts/stages.txt").read_text().splitlines():
-        if not line.startswith("#"):
-            name, stage_set, minutes, tag, paths, description = (field.strip() for field in line.split("|"))
-            stages.append(Stage(name, StageSet(stage_set), int(minutes), tag, tuple(paths.split()), description))
-    return stages
-
-
-def plan(stages: Sequence[Stage], changed: Sequence[str], minutes: int, rotation: int) -> list[Stage]:
-    """The stage whose turn it is comes first, so that changes elsewhere never starve it; then the affected stages, then the rest."""
-    further = [stage for stage in stages if stage.set is StageSet.FURTHER]
-    start = rotation % len(further)
-    due, *rest = further[start:] + further[:start]
-    rest.sort(key=lambda stage: not any(path.startswith(stage.paths) for path in changed))
-    chosen = []
-    for stage in [due, *rest]:
-        if stage.minutes <= minutes:
-            chosen.append(stage)
-            minutes -= stage.minutes
-    return chosen
-
-
-def with_table(page: str, stages: Sequence[Stage]) -> str:
-    rows = ["| stage | set | minutes | what it tests |", "| --- | --- | --- | --- |"]
-    rows += [f"| `{stage.name}` | {stage.set.value} | {stage.minutes} | {stage.description} |" for stage in stages]
-    result, count = re.subn(r"(?m)^\| stage \|.*\n(\|.*\n)*", lambda _: "\n".join(rows) + "\n", page)
-    if count != 1:
-        raise ValueError(f"the page has {count} tables of stages, not one")
-    return result
-
-
-def slowest(root: Path, since: float) -> list[tuple[float, str]]:
-    reports = [path for path in root.glob("*/target/surefire-reports/TEST-*.xml") if path.stat().st_mtime >= since]
-    suites = (ElementTree.parse(path).getroot() for path in reports)
-    return sorted(((float(suite.attrib["time"]), suite.attrib["name"]) for suite in suites), reverse=True)[:SLOWEST_SHOWN]
 
 
 def main(arguments: list[str]) -> None:
+    table = stage_table.read(Path(os.environ.get("VT_TEST_TABLE", ROOT / "scripts/stages.txt")))
     match arguments:
-        case ["plan", minutes, rotation]:
-            for stage in plan(read(), sys.stdin.read().splitlines(), int(minutes), int(rotation)):
-                print(stage.name)
-        case ["contributing"]:
-            CONTRIBUTING.write_text(with_table(CONTRIBUTING.read_text(), read()))
+        case ["select", *names]:
+            try:
+                print(*(stage.name for stage in stage_table.select(table, names)))
+            except LookupError as error:
+                sys.exit(f"error: {error}; to list them: ./dev test --help")
+        case ["labs", *names]:
+            for lab, stages in stage_table.by_lab([stage for stage in table if stage.name in names]).items():
+                print(lab, *(stage.name for stage in stages))
+        case ["ci", minutes]:
+            landing = rotation.current_landing(ROOT)
+            planned = [stage.name for stage in rotation.plan(table, landing, int(minutes))]
+            print(f"landing {landing.number} runs:", *planned, file=sys.stderr)
+            print(*planned)
+        case ["turns"]:
+            for turn in range(rotation.TURNS):
+                due = rotation.due(table, turn)
+                print(f"{turn}  {rotation.minutes(due):3.0f} min ", *(stage.name for stage in due))
+        case ["report", directory, *names]:
+            results = [stage_results.read(Path(directory), name) for name in names]
+            print(stage_results.report(results))
+            sys.exit(any(result.outcome is not stage_results.Outcome.PASSED for result in results))
+        case ["steps", directory, *names]:
+            print(stage_results.step_times([stage_results.read(Path(directory), name) for name in names]), end="\n\n")
         case ["slowest", since]:
-            for seconds, name in slowest(ROOT, float(since)):
+            for seconds, name in stage_results.slowest_classes(ROOT, float(since)):
                 print(f"{seconds:6.0f} s  {name}")
         case _:
             sys.exit(__doc__)
