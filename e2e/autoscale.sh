@@ -1,21 +1,16 @@
 #!/usr/bin/env bash
 # Autoscaling in production mode, on three hosts: the server, a node with the edge, and the client. VT_E2E_DRIVER=qemu uses VMs instead of containers.
 # Needs root and a built program (./dev build).
-# e2e/autoscale.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/autoscale.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-auto}
-hosts_count=3
+use_lab apps
 nodes=(2)
 edges=(2)
 client_host=3
-[ "${VT_E2E_DRIVER:-container}" = qemu ] || agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin autoscale
+[ "${VT_E2E_DRIVER:-container}" != qemu ] || agent_flags=()
 
 export VT_ORG=dev VT_PROJECT=autoscale VT_APP=slow VT_ENV=prod
 image=$registry/dev/hello:1
@@ -35,22 +30,24 @@ clients() {
     pids+=($!)
   done
 }
+env_api() { api "$(<"$home/env-path")/$1"; }
 # counts PROCESS: prints the counts that autoscaling has set, oldest first.
 counts() {
-  operator scale --json | jq -r --arg name "$1" '[.item.processes[] | select(.process_type == $name).autoscale.changes[].desired] | reverse | join(" ")'
+  env_api scale | jq -r --arg name "$1" '[.processes[] | select(.process_type == $name).autoscale.changes[].desired] | reverse | join(" ")'
 }
 served_by() { [ "$(sort -u "$work/served" | wc -l)" -ge "$1" ]; }
 ready_times() { operator instances list --json | jq -r '.items[] | select(.process_type == "web" and .status == "ready").actual.since'; }
 # runs PROCESS COUNT: whether the node runs that many instances of the process.
-runs() { [ "$(operator instances list --json | jq --arg name "$1" '[.items[] | select(.process_type == $name and .status == "ready")] | length')" = "$2" ]; }
+runs() { [ "$(env_api instances | jq --arg name "$1" '[.items[] | select(.process_type == $name and .status == "ready")] | length')" = "$2" ]; }
 since() { echo "$(($(date -d "$2" +%s%3N) - $1)) ms"; }
 
 step_up() {
   samples/hello/build.sh 1 >&2
-  cluster_up
+  join_machines
   operator projects create autoscale >/dev/null
   operator apps create slow >/dev/null
   operator envs create prod >/dev/null
+  operator envs describe prod --json | jq -er '.item | "/v1/orgs/\(.org_id)/envs/\(.id)"' >"$home/env-path"
   operator secrets confirm --none --yes >/dev/null
   operator image push guest/build/samples/hello-1 "$image" >/dev/null
 }
@@ -84,7 +81,8 @@ step_requests() {
 }
 
 step_cpu() {
-  expect_equal "$(counts worker)" "" "the changes of an idle process"
+  expect_exit 0 counts worker
+  expect_equal "$(cat "$work/out")" "" "the changes of an idle process"
   expect_exit 0 operator exec --process worker --no-tty -- sh -c 'busybox timeout 25 sh -c "while :; do :; done"; true' </dev/null
   expect_within 60 runs worker 2
   expect_within 180 prints '^2 1$' counts worker

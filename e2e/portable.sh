@@ -1,20 +1,14 @@
 #!/usr/bin/env bash
 # The portable client against a cluster in production mode: with this machine's Java, and with Debian's arm64 Java under qemu-user.
 # Needs root, a mirror of Debian and a built program (./dev build).
-# e2e/portable.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/portable.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-port}
-hosts_count=3
+source e2e/lib/lab.sh
+use_lab apps
 nodes=(2)
 edges=()
 client_host=3
-agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin portable
 
 prefix="$home/my tools"
 client=$prefix/bin/vt
@@ -38,7 +32,7 @@ first_app() {
 
 step_up() {
   samples/hello/build.sh 1 >&2
-  cluster_up
+  join_machines
 }
 
 step_install() {
@@ -89,8 +83,8 @@ step_without_proc() {
   expect_text "$work/err" 'without confirmation'
 }
 
-step_arm64_java() {
-  local root=$home/arm64-root java=$home/arm64-java link
+build_arm64_java() {
+  local root=$1/root java=$1/java link
   # Newer versions make all mounts of their namespace private, after which network namespaces cannot be deleted.
   unshare --mount --propagation private mmdebstrap --quiet --variant=extract --architectures=arm64 --include=openjdk-25-jre-headless \
     trixie "$root" "$(debian_source trixie)"
@@ -101,7 +95,13 @@ step_arm64_java() {
   cp "$root/usr/lib/jvm/java-25-openjdk-arm64/release" "$java/"
   printf '#!/bin/sh\nexec qemu-aarch64 -cpu cortex-a72 -L %s %s "$@"\n' "$root" "$root/usr/lib/jvm/java-25-openjdk-arm64/bin/java" >"$java/bin/java"
   chmod +x "$java/bin/java"
-  expect_exit 0 env JAVA_HOME="$java" VT_JAVA_OPTIONS=-XshowSettings:properties "$client" --help
+}
+
+step_arm64_java() {
+  local built
+  built=$(fixture arm64-java build_arm64_java)
+  ln -sfT "$built/java" "$home/arm64-java"
+  expect_exit 0 env JAVA_HOME="$home/arm64-java" VT_JAVA_OPTIONS=-XshowSettings:properties "$client" --help
   expect_text "$work/err" 'os.arch = aarch64'
 }
 

@@ -1,25 +1,23 @@
 #!/usr/bin/env bash
 # Managed PostgreSQL in production mode, on four hosts: the server, a node with containers, a node with VMs, and the client.
+# It needs node 2 to be the only node at the start, so it precedes the stages of its lab that add others.
 # Needs root, a mirror of Debian, micromamba and a built program (./dev build).
-# e2e/postgres.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/postgres.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-postgres}
-hosts_count=4
-nodes=(2 3)
+use_lab apps
+nodes=(2)
 edges=()
 client_host=4
-nodes_begin postgres
 source e2e/postgres/common.sh
 source e2e/postgres/launch.sh
 
-all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console node_loss growth delete launch; }
+all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console launch node_loss growth delete; }
 
+# with_input TEXT COMMAND...
+with_input() { "${@:2}" <<<"$1"; }
 visit() { operator exec --app web --process web -- python3 -c \
   'import urllib.request; print(urllib.request.urlopen("http://localhost:8080/visit", timeout=20).read().decode())' </dev/null; }
 deploy_web() {
@@ -28,12 +26,9 @@ deploy_web() {
 }
 
 step_up() {
+  local name
   build_images postgres17 postgres18 stock_web
-  hosts_up
-  start_server
-  expect_within 300 serves
-  local name nodes=(2) agent_flags=(--driver container --allow-weak-isolation)
-  join_all
+  join_machines
   push_images postgres17 postgres18 stock_web
   for name in web blog; do
     operator apps create $name >/dev/null
@@ -50,9 +45,10 @@ step_store() {
   expect_within 30 problem 'main is not backed up'
   show 5 postgres fork main --as copy
   expect_text "$work/all" 'no backup store'
+  spend_lab # Retained backups outlive the org, and a later step destroys node 2.
   mkdir "$home/store"
   operator config set "backup.stores=[\"main=dir:$home/store\"]" --yes >/dev/null
-  expect_within 90 has main .backup.restorable_since
+  expect_within 90 api_has main .backup.restorable_since
   show 5 deploy --app pg-main --env db --release 1 --yes
   expect_text "$work/all" 'managed PostgreSQL'
 }
@@ -66,7 +62,7 @@ step_attach() {
   show 0 export "$home/exported" --no-images --no-volumes
   expect_text "$work/all" 'pg-main is a managed database'
   show 0 plan "$home/exported" --prune
-  ! grep pg-main "$work/all" || fail "a prune would delete the app of the database"
+  expect_no_text "$work/all" pg-main
   show 5 postgres delete main --yes
   expect_text "$work/all" 'vt postgres detach main --app web'
 }
@@ -79,14 +75,13 @@ step_laptop() {
   expect_within 60 grep -qs 'forwarding to' "$home/forward.log"
   url=$(head -n 1 "$home/forward.out")
   expect_within 20 prints '^1$' on "$client_host" psql -XAt "$url" -c 'SELECT count(*) FROM visits'
-  expect_exit 2 on "$client_host" psql -XAt "${url/admin:/admin:x}" -c 'SELECT 1'
+  expect_refusal 2 'password authentication failed' on "$client_host" psql -XAt "${url/admin:/admin:x}" -c 'SELECT 1'
   kill $forward
   wait $forward || true
   # The same password does not work from an attached environment.
   url=${url/127.0.0.1:15432/postgres.db.pg-main.dev.vt.internal}
-  operator exec --app web --process web -- python3 -c 'import sys, psycopg2; psycopg2.connect(sys.stdin.read().strip())' <<<"$url" 2>"$work/err" &&
-    fail "the role admin is reachable over the network"
-  expect_text "$work/err" 'pg_hba.conf rejects'
+  expect_refusal 1 'pg_hba.conf rejects' with_input "$url" \
+    operator exec --app web --process web -- python3 -c 'import sys, psycopg2; psycopg2.connect(sys.stdin.read().strip())'
 }
 
 step_upgrade() {
@@ -130,17 +125,18 @@ step_major_upgrade() {
   # This table can be dumped, but not restored.
   sql old "DROP TABLE IF EXISTS ledger; CREATE TABLE ledger (n int); CREATE TABLE fussy (n int CHECK (version() ~ 'SQL 17')); INSERT INTO fussy VALUES (1)"
   local upgrade=(postgres upgrade old --image "$registry/dev/postgres18:1" --as new --yes "${waiting[@]}") writer
-  operator "${upgrade[@]}" >"$work/out" 2>&1 && fail "the upgrade lost a row"
-  expect_text "$work/out" 'violates check constraint'
-  expect_within 60 has old '.status == "ready" and .attachments[0].ready'
+  expect_refusal 9 'violates check constraint' operator "${upgrade[@]}"
+  expect_within 60 api_has old '.status == "ready" and .attachments[0].ready'
   sql old 'DROP TABLE fussy'
   remove new
+  rm -f "$home/ledger"
   write_ledger old 2000 >"$home/ledger" 2>"$home/ledger.log" &
   writer=$!
   expect_within 60 test -s "$home/ledger"
   show 0 "${upgrade[@]}"
-  ! wait $writer || fail "the writer was not disconnected"
-  expect_within 60 has old '.status == "ready" and .attachments == []'
+  expect_exit 2 wait $writer
+  expect_text "$home/ledger.log" 'terminating connection due to administrator command'
+  expect_within 60 api_has old '.status == "ready" and .attachments == []'
   expect_equal "$(sql new "SELECT count(*), current_setting('server_version_num')::int / 10000, has_table_privilege('reader', 'visits', 'SELECT') FROM ledger")" \
     "$(sql old 'SELECT count(*) FROM ledger')|18|t" "the rows, the version and the grant"
   expect_within 120 prints '"visits"' visit
@@ -170,33 +166,38 @@ step_import() {
   show 0 postgres create moved --image "$registry/dev/postgres18:1" "${small[@]}" "${waiting[@]}"
   operator envs network-policies create --app pg-main --env db --from pg-moved/db --port 5432 >/dev/null
   local url='postgres://mover:p%40ss%20word@postgres.db.pg-main.dev.vt.internal/app'
-  operator postgres import moved "${waiting[@]}" <<<"$url" >"$work/out" 2>&1 && fail "an extension that needs a superuser was created"
-  expect_text "$work/out" 'permission denied to create extension "pg_buffercache"'
+  expect_refusal 9 'permission denied to create extension "pg_buffercache"' with_input "$url" operator postgres import moved "${waiting[@]}"
   show 0 postgres connect moved --superuser -- -c 'CREATE EXTENSION pg_buffercache'
   operator postgres import moved "${waiting[@]}" <<<"$url" >&2
   expect_equal "$(sql moved "SELECT count(*), current_setting('server_version_num')::int / 10000 FROM old")" '5000|18' "the imported rows"
 }
 
+# Each commit takes a WAL segment.
+churn() {
+  for _ in $(seq 150); do echo "UPDATE churn SET n = n + 1 RETURNING n; DO 'BEGIN PERFORM pg_switch_wal(); END';"; done |
+    operator postgres connect moved --superuser -- -qAt -v ON_ERROR_STOP=1 >"$home/churn"
+}
+
 # WAL fills the disk while the store is unreachable.
 step_full_disk() {
-  expect_within 90 has moved .backup.restorable_since
+  expect_within 90 api_has moved .backup.restorable_since
   operator postgres connect moved --superuser -- -qc "COPY (SELECT) TO PROGRAM 'fallocate -l 500M ../ballast'" </dev/null
   mv "$home/store" "$home/store-away"
   sql moved 'CREATE TABLE churn AS SELECT 0 AS n'
-  for _ in $(seq 150); do echo "UPDATE churn SET n = n + 1 RETURNING n; DO 'BEGIN PERFORM pg_switch_wal(); END';"; done |
-    operator postgres connect moved --superuser -- -qAt -v ON_ERROR_STOP=1 >"$home/churn" && fail "the disk did not fill"
-  expect_within 120 has moved '.status == "read_only" and .backup.error'
+  expect_refusal 2 'No space left on device|crash of another server process' churn
+  expect_within 120 api_has moved '.status == "read_only" and .backup.error'
   show 0 postgres describe moved
   problem 'moved is read-only' || fail "the full disk is not reported"
   problem 'backup of database moved is failing' || fail "the failed backup is not reported"
-  expect_exit 1 sql moved 'UPDATE churn SET n = 0'
+  expect_refusal 1 'read-only transaction' sql moved 'UPDATE churn SET n = 0'
   mv "$home/store-away" "$home/store"
-  expect_within 180 has moved '.status == "ready" and (.backup.error | not)'
+  expect_within 180 api_has moved '.status == "ready" and (.backup.error | not)'
   expect_equal "$(sql moved 'SELECT n FROM churn')" "$(tail -n 1 "$home/churn")" "the last acknowledged commit"
   show 0 postgres resize moved --disk 2Gi --memory 384Mi "${waiting[@]}"
   has moved '.free_bytes > 1e9' || fail "the disk has not grown"
   expect_equal "$(sql moved "UPDATE churn SET n = 0 RETURNING current_setting('shared_buffers')")" 96MB "the buffers"
-  ! problem 'database moved' || fail "the problem remains"
+  expect_exit 0 api /v1/problems
+  expect_no_text "$work/out" 'database moved'
 }
 
 step_drill() {
@@ -213,30 +214,26 @@ step_console() {
 
 # The node dies under writes. The database is restored in a VM on another node.
 step_node_loss() {
-  local writer pid acknowledged restored
-  operator tokens create --kind node --format ids >"$home/token"
-  on 3 "$vt_program" agent enroll --data-dir "$home/agent-3" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
-    --token-file "$home/token" --name node-3 >&2
-  mkdir -p "$run/3"
-  start_agent 3
+  local writer pid acknowledged restored nodes=(3) nodes_online=2 agent_flags=()
   sql main 'DROP TABLE IF EXISTS ledger; CREATE TABLE ledger (n int)'
+  rm -f "$home/ledger"
   write_ledger main 2000 >"$home/ledger" &
   writer=$!
-  expect_within 300 online 2
+  join_machines
   expect_within 180 grep -q "^$((300 + RANDOM % 150))|" "$home/ledger"
   stop_role KILL agent-2
   for pid in $(vm_pids 2); do kill -KILL "$pid" 2>/dev/null || true; done
   wait $writer || true
   acknowledged=$(tail -n 1 "$home/ledger")
   expect_within 120 online 1
-  expect_within 60 has main '.status == "unavailable"'
+  expect_within 60 api_has main '.status == "unavailable"'
   show 5 postgres fork main --as too-late
   show 0 postgres restore main --as recovered --wait --wait-timeout 10m
   restored=$(sql recovered 'SELECT count(*) FROM ledger HAVING count(*) = max(n)')
   local lost=$(($(date -d "${acknowledged#*|}" +%s) - $(date -d "$(sed -n "s/^$restored|//p" "$home/ledger")" +%s)))
   say "   $restored of ${acknowledged%|*} commits were restored; $lost s were lost"
   [ $lost -le 45 ] || fail "more than 45 s were lost"
-  expect_within 240 has recovered .backup.restorable_since
+  expect_within 240 api_has recovered .backup.restorable_since
 }
 
 # The disk of the VM grows without a restart.
@@ -251,7 +248,7 @@ step_growth() {
 step_delete() {
   show 0 postgres delete main --yes "${waiting[@]}"
   expect_text "$work/all" 'vt postgres restore pg_'
-  expect_equal "$(operator apps list --json | jq -r '[.items[].name] | sort | join(" ")')" 'blog pg-recovered web' "the apps"
+  expect_equal "$(operator apps list --json | jq -r '[.items[].name] | sort | join(" ")')" 'blog pg-recovered pg-shop-prod shop web' "the apps"
   show 0 cluster verify
 }
 

@@ -1,19 +1,13 @@
 #!/usr/bin/env bash
 # Volumes and databases keep their region, in production mode: a server (host 1) and nodes with containers in fra (2) and iad (3, 4).
 # Needs root, a mirror of Debian, micromamba and a built program (./dev build).
-# e2e/region-data.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/region-data.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-region-data}
-hosts_count=4
+source e2e/lib/lab.sh
+use_lab apps
 nodes=(2 3 4)
 edges=()
-agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin region-data
 source e2e/postgres/common.sh
 export VT_APP=shop
 
@@ -44,8 +38,9 @@ release=(--manifest "$home/vt.toml" --image "$registry/dev/postgres17:1")
 
 step_up() {
   build_images postgres17
-  cluster_up
+  join_machines
   push_images postgres17
+  spend_lab # Regions and retained backups outlive the org.
   mkdir "$home/store"
   operator config set "backup.stores=[\"main=dir:$home/store\"]" --yes >/dev/null
   operator apps create shop >/dev/null
@@ -64,8 +59,7 @@ step_assign() {
 
 step_volume() {
   manifest sin
-  ! operator plan "${release[@]}" 2>"$work/err" || fail "a region without a node was accepted"
-  expect_text "$work/err" 'the regions are fra, iad'
+  expect_refusal 5 'the regions are fra, iad' operator plan "${release[@]}"
   manifest iad
   show 0 deploy "${release[@]}" --yes "${waiting[@]}"
   show 0 instances list
@@ -78,14 +72,12 @@ step_volume() {
   operator volumes create spare --size 1Gi --region iad >/dev/null
   expect_equal "$(region_of_volume spare)" iad "the requested region"
   manifest fra
-  ! operator deploy "${release[@]}" --yes 2>"$work/err" || fail "a deploy separated a process from its volume"
-  expect_text "$work/err" 'its volume shop-prod-data is in region iad'
+  expect_refusal 5 'its volume shop-prod-data is in region iad' operator deploy "${release[@]}" --yes
   manifest iad
 }
 
 step_database() {
-  ! operator postgres create main --standby "${small[@]}" 2>"$work/err" || fail "a standby was accepted in a region with one node"
-  expect_text "$work/err" 'a second node in region fra'
+  expect_refusal 5 'a second node in region fra' operator postgres create main --standby "${small[@]}"
   show 0 postgres create main --region iad --standby "${small[@]}" "${waiting[@]}"
   has main '.region == "iad" and .standby.region == "iad"' || fail "the database is not in iad"
   sql main 'CREATE TABLE notes AS SELECT 42 AS answer'
@@ -93,7 +85,7 @@ step_database() {
   expect_exit 0 operator plan "${release[@]}"
   cat "$work/out" "$work/err" | tee "$work/all" >&2
   expect_text "$work/all" 'process worker runs in region fra, but database main is in region iad'
-  expect_within 90 has main .backup.restorable_since
+  expect_within 90 api_has main .backup.restorable_since
   show 0 postgres fork main --as copy "${waiting[@]}"
   has copy '.region == "iad"' || fail "the copy left its region"
   remove copy

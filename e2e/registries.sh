@@ -1,22 +1,15 @@
 #!/usr/bin/env bash
 # Images from wherever they are kept, in production mode, with server, node and client on three hosts. Instances are containers.
+# It is the first stage of its lab, because a node does not pull an image that it has cached.
 # Needs root and a built program (./dev build).
-# e2e/registries.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/registries.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-source e2e/lib/services.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-reg}
-hosts_count=3
+source e2e/lib/lab.sh
+use_lab apps
 nodes=(2)
 edges=()
 client_host=3
-services_host=3
-agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin registries
 
 export VT_ORG=dev
 target=(--org dev --project images --app web --env prod)
@@ -27,7 +20,7 @@ deploy() { operator deploy "${target[@]}" --manifest "$home/vt.toml" --yes --wai
 plan() { operator plan "${target[@]}" --manifest "$home/vt.toml" "$@"; }
 
 step_up() {
-  cluster_up
+  join_machines
   operator projects create images --org dev >/dev/null
   operator apps create web --org dev --project images >/dev/null
   operator envs create prod --org dev --project images --app web >/dev/null
@@ -49,8 +42,8 @@ step_built_in() {
   expect_exit 0 deploy --image localhost:8440/dev/copied:1
 }
 
-# Debian's registry on the client's host, with a password and a certificate from a CA of its own.
-private='[fd99::3]:5000'
+# Debian's registry on the services' host, with a password and a certificate from a CA of its own.
+private="[fd99::$services_host]:5000"
 with_password() { operator "${@:2}" --username ci --password-stdin <<<"$1"; }
 # refused CODE PATTERN COMMAND...
 refused() {
@@ -83,7 +76,9 @@ step_private() {
   operator status "${target[@]}" >&2 || true
   expect_exit 0 with_password "$registry_password" registries login "$private" "${ca[@]}"
   expect_within 180 runs_version 2
-  ! grep -rqF "$registry_password" "$home/server" "$home/agent-2" "$home"/*.log || fail "the password is stored in plain text"
+  # The server stores the registry's address in plain text, but not its password.
+  expect_exit 0 grep -rqF "$private" "$home/server"
+  expect_no_match -rlF "$registry_password" "$home/server" "$home/agent-2" "$home"/*.log
 }
 runs_version() {
   local instance

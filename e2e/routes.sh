@@ -2,23 +2,14 @@
 # HTTP routes with real programs, in production mode: Pebble validates a wildcard by DNS-01 through Unbound and the edges; Socket.IO, gRPC
 # and curl use samples/chat. Five hosts: the server, two nodes with edges and the container driver, the client, and outside services.
 # Needs root, mirrors of Debian and npm, and a built program (./dev build).
-# e2e/routes.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/routes.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-source e2e/lib/services.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-routes}
-hosts_count=5
+source e2e/lib/lab.sh
+use_lab apps
 nodes=(2 3)
 edges=(2 3)
 client_host=4
-services_host=5
-hosts_ipv4=yes
-agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin routes
 
 export VT_ORG=dev VT_PROJECT=routes VT_ENV=prod
 domain=apps.example.test
@@ -32,23 +23,30 @@ all_steps() { printf '%s\n' up wildcard socket_io grpc compression shared_hostna
 fetch() { on "$client_host" curl -sS --max-time 60 --cacert "$roots" "$@"; }
 deploy() { show "$1" deploy --app "$2" --manifest "$home/$2.toml" --image "$image" --allow-destructive --yes --wait --wait-timeout 5m; }
 issued() { grep -c 'Issued certificate serial' "$home/pebble.log"; }
-wildcard_is() { [ "$(operator certs wildcard show --json | jq -r ".item.certificate.$1")" = "$2" ]; }
-listens_for_dns() { [ -n "$(on "$1" ss -Hlun "src 192.0.2.$1:53")" ]; }
+wildcard_is() { [ "$(api /v1/wildcard-certificate | jq -r ".certificate.$1")" = "$2" ]; }
+dns_sockets() { on "$1" ss -Hlun "src 192.0.2.$1:53"; }
+listens_for_dns() { prints . dns_sockets "$1"; }
+expect_no_dns_socket() {
+  expect_exit 0 dns_sockets "$1"
+  expect_no_text "$work/out" .
+}
 # presented EDGE HOSTNAME: the names and the serial of the certificate that an edge presents.
 presented() {
   on "$client_host" timeout 30 openssl s_client -connect "192.0.2.$1:443" -servername "$2" </dev/null 2>/dev/null |
     openssl x509 -noout -serial -ext subjectAltName 2>/dev/null | tr -d '\n'
 }
 
+build_chat_client() {
+  cp samples/chat/{.npmrc,client.js,package.json,package-lock.json} "$1"
+  npm ci --silent --prefix "$1"
+}
+
 step_up() {
   samples/images/build.sh chat >"$home/images.log" 2>&1 &
-  local images=$! app
-  hosts_up
+  local images=$! app client
   start_resolver
   start_pebble
-  start_server
-  expect_within 300 serves
-  join_all
+  join_machines
   operator config set acme.directory=https://acme.example.test:14000/dir "acme.trusted_ca=$(cat "$home/services/ca.pem")" \
     edge.app_domain=$domain >/dev/null
   operator projects create routes >/dev/null
@@ -57,7 +55,8 @@ step_up() {
     operator envs create prod --app $app >/dev/null
     operator secrets confirm --none --app $app >/dev/null
   done
-  npm ci --silent --prefix samples/chat
+  client=$(fixture chat-client build_chat_client samples/chat/{.npmrc,client.js,package.json,package-lock.json})
+  ln -sfT "$client" "$home/chat-client"
   wait $images || fail "the image could not be built"
   skopeo copy --quiet oci:guest/build/samples/images:chat "docker-archive:$home/chat.tar:chat:1"
   show 0 image push "$home/chat.tar"
@@ -68,7 +67,7 @@ step_wildcard() {
   sed '/^sticky/d' samples/chat/vt.toml >"$home/chat.toml"
   deploy 0 chat
   expect_within 120 prints "DNS:$chat" presented 2 $chat
-  ! listens_for_dns 2 || fail "the edge listens on port 53 without a wildcard"
+  expect_no_dns_socket 2
 
   say "   without the NS record, the order fails and names it"
   show 9 certs wildcard manage --wait
@@ -81,6 +80,7 @@ step_wildcard() {
   kill -HUP "$(cat "$home/dns.pid")"
   expect_within 120 wildcard_is state valid
   expect_within 60 wildcard_is dns.status ok
+  expect_within 30 listens_for_dns 2
   show 0 certs wildcard show
   expect_within 60 prints "DNS:\*.$domain" presented 2 $chat
 
@@ -101,7 +101,7 @@ step_wildcard() {
   expect_equal "$(issued)" 2 "the certificates that the CA issued"
 }
 
-socket_io() { on "$client_host" env NODE_EXTRA_CA_CERTS="$roots" node samples/chat/client.js "https://$chat" "$@"; }
+socket_io() { on "$client_host" env NODE_EXTRA_CA_CERTS="$roots" node "$home/chat-client/client.js" "https://$chat" "$@"; }
 instances_seen() { for _ in $(seq 8); do fetch "https://$chat/" | jq -r .instance; done | sort -u | wc -l; }
 
 step_socket_io() {
@@ -162,17 +162,17 @@ step_shared_hostname() {
 }
 
 step_renewal() {
-  local before
+  local before after
   before=$(presented 2 blog.$domain)
   say "   another program has port 53 on one edge, so the other answers the CA"
   stop_role TERM edge-3
-  ip netns exec "$(host 3)" socat -u UDP4-RECV:53,bind=192.0.2.3 /dev/null &
-  echo $! >"$home/other.pid"
+  start_background other 3 socat -u UDP4-RECV:53,bind=192.0.2.3 /dev/null
   expect_within 10 listens_for_dns 3
   start_edge 3
   expect_within 120 prints 'edge edge-3 cannot answer DNS challenges.*192.0.2.3' problems
   show 0 certs wildcard renew --wait
-  [ "$(presented 3 blog.$domain)" != "$before" ] || fail "the edge presents the old certificate"
+  after=$(presented 3 blog.$domain)
+  [ "$after" != "$before" ] || fail "the edge presents the old certificate"
   stop_role TERM other
   expect_within 60 listens_for_dns 3
   expect_equal "$(issued)" 3 "the certificates that the CA issued"
@@ -184,7 +184,7 @@ step_upload() {
     -keyout "$home/own.key" -out "$home/own.pem" 2>/dev/null
   show 0 certs wildcard upload --cert "$home/own.pem" --key "$home/own.key" --wait
   expect_exit 0 fetch --cacert "$home/own.pem" "https://blog.$domain/"
-  ! listens_for_dns 2 || fail "the edge listens on port 53 for an uploaded wildcard"
+  expect_no_dns_socket 2
 
   say "   without the wildcard, each hostname gets its own certificate again"
   show 0 certs wildcard delete --yes

@@ -1,27 +1,21 @@
 #!/usr/bin/env bash
 # Single sign-on with Keycloak, org policies and deploy approvals, in production mode and in Chromium.
 # Needs root, Maven Central and a built program (./dev build). VT_E2E_RECHECK=300 waits for the default recheck interval.
-# e2e/sso.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# e2e/sso.sh [STEP...]: all steps in order, or the named ones.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
 source e2e/sso/keycloak.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-sso}
-hosts_count=1
-nodes=(1)
+use_lab apps
+nodes=(2)
 edges=()
-agent_flags=(--driver container --allow-weak-isolation)
-nodes_begin sso
 
 export VT_ORG=dev
 prod=(--project shop --app web --env prod)
 staging=(--project shop --app web --env staging)
 
-all_steps() { printf '%s\n' keycloak up provider journey audit; }
+all_steps() { printf '%s\n' up keycloak provider journey audit; }
 
 # The client of the user who signs in at Keycloak.
 ann() {
@@ -32,22 +26,11 @@ ann() {
 # The holder of a grant on a project can use the repositories below its ID.
 image() { echo "$registry/dev/$(operator projects describe shop --format ids)/web:1"; }
 
-step_keycloak() {
-  install_keycloak
-  hosts_up
-  start_keycloak
-  expect_within 480 keycloak_serves
-  keycloak_admin POST '' -d @e2e/sso/realm.json
-  keycloak_add_user ann shop-team
-  keycloak_add_user sam sales
-  keycloak_add_user owner sales
-}
-
 step_up() {
-  start_server
+  install_keycloak
+  start_keycloak
   samples/hello/build.sh 1 >&2
-  expect_within 300 serves
-  join_all
+  join_machines
   trust_server_in_browser
   certutil -d "sql:$home/browser/.pki/nssdb" -A -t C,, -n corp -i "$home/corp-ca.pem"
   operator projects create payroll >/dev/null
@@ -64,7 +47,16 @@ step_up() {
   operator orgs update dev --developers-may-exec >/dev/null
 }
 
+step_keycloak() {
+  expect_within 480 keycloak_serves
+  keycloak_admin POST '' -d @e2e/sso/realm.json
+  keycloak_add_user ann shop-team
+  keycloak_add_user sam sales
+  keycloak_add_user owner sales
+}
+
 step_provider() {
+  spend_lab # The owner gets a password, and is linked to a provider that stops with this journey.
   jq -r '.clients[0].secret' e2e/sso/realm.json >"$home/client-secret"
   local create=(users sso-providers create corp --issuer "$keycloak/realms/corp" --client-id vt --client-secret-file "$home/client-secret")
   show 2 "${create[@]}"
@@ -87,7 +79,7 @@ step_audit() {
   expect_text "$work/all" 'ann@example.com.*refused'
   show 0 deploys approvals list "${prod[@]}"
   show 0 cluster verify
-  ! grep -e client-secret-canary -e eyJ "$home/server.log" || fail "the server logged a secret"
+  expect_no_text "$home/server.log" 'client-secret-canary|eyJ'
 }
 
 # The journey runs the remaining steps.

@@ -8,6 +8,12 @@ small=(--memory 256Mi --disk 1Gi)
 sql() { operator postgres connect "$1" -- -qAt -v ON_ERROR_STOP=1 -c "$2" </dev/null; }
 # has DATABASE CONDITION: tests its JSON with jq.
 has() { operator postgres describe "$1" --json | jq -e ".item | $2" >/dev/null; }
+# api_has DATABASE CONDITION: the same without starting the client, for polling.
+api_has() {
+  local org
+  org=$(api /v1/orgs | jq -er '.items[] | select(.name == env.VT_ORG).id') &&
+    prints '^true$' jq --arg name "$1" "any(.items[] | select(.name == \$name); $2)" <<<"$(api "/v1/orgs/$org/databases")"
+}
 # restorable_after DATABASE UNIX_TIME
 restorable_after() { has "$1" "(.backup.restorable_until[:19] + \"Z\" | fromdate) > $2"; }
 problem() { grep -q "$1" <<<"$(operator doctor --problems --json)"; }

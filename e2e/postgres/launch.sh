@@ -49,7 +49,8 @@ launch_repeat() {
   show 0 "${launch[@]}" --postgres managed
   local create_role
   create_role=$(grep -o 'vt postgres connect .*' "$work/out")
-  ! grep -E 'processes\.db|correct-horse' "$home/shop/vt.toml" || fail "the manifest has the service or its password"
+  expect_text "$home/shop/vt.toml" '^\[processes\.app[].]'
+  expect_no_text "$home/shop/vt.toml" 'processes\.db|correct-horse'
   expect_exit 0 in_terminal "$create_role" type_password
 }
 type_password() {
@@ -66,6 +67,7 @@ launch_deploy() {
   mv "$home/shop/vt.toml" "$home/shop/deployed.toml"
   show 5 "${launch[@]}" --name shop --postgres managed
   expect_text "$work/err" 'the app has releases'
+  operator scale app=0 --app shop --yes >/dev/null
 }
 
 step_launch() {

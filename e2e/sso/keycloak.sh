@@ -5,10 +5,19 @@ keycloak_version=26.7.3
 keycloak=https://localhost:9443
 keycloak_password='keycloak password'
 
+build_keycloak() {
+  mvn -B -q -N dependency:copy -Dartifact="org.keycloak:keycloak-quarkus-dist:$keycloak_version:tar.gz" -DoutputDirectory="$1"
+  tar -xzf "$1"/keycloak-quarkus-dist-*.tar.gz -C "$1" --strip-components 1
+  rm "$1"/keycloak-quarkus-dist-*.tar.gz
+  # Keycloak would otherwise do this at the first start of each copy.
+  JAVA_OPTS_APPEND=-XX:TieredStopAtLevel=1 DBUS_SYSTEM_BUS_ADDRESS=unix:path=$1/no-bus "$1/bin/kc.sh" build --db=dev-file
+}
+
 install_keycloak() {
-  mvn -B -q -N dependency:copy -Dartifact="org.keycloak:keycloak-quarkus-dist:$keycloak_version:tar.gz" -DoutputDirectory="$home" >&2
-  mkdir -p "$home/keycloak"
-  tar -xzf "$home"/keycloak-quarkus-dist-*.tar.gz -C "$home/keycloak" --strip-components 1
+  local built
+  built=$(fixture keycloak build_keycloak $keycloak_version)
+  # Keycloak writes its database into its own directory.
+  cp -aT "$built" "$home/keycloak"
   local new=(req -x509 -newkey rsa:2048 -nodes -days 2)
   openssl "${new[@]}" -subj /CN=corp -keyout "$home/corp-ca.key" -out "$home/corp-ca.pem" 2>/dev/null
   openssl "${new[@]}" -subj /CN=localhost -CA "$home/corp-ca.pem" -CAkey "$home/corp-ca.key" -keyout "$home/corp.key" -out "$home/corp.pem" \
