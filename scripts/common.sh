@@ -5,6 +5,10 @@ die() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
 # shellcheck source=scripts/fixtures.sh
 source "${BASH_SOURCE[0]%/*}/fixtures.sh"
+# shellcheck source=scripts/debian.sh
+source "${BASH_SOURCE[0]%/*}/debian.sh"
+# shellcheck source=scripts/needs.sh
+source "${BASH_SOURCE[0]%/*}/needs.sh"
 
 # Runs a command as root: directly, or by sudo.
 as_root() {
@@ -16,7 +20,7 @@ as_root() {
 
 # need_packages GROUP...: installs the Debian packages of each group that are missing.
 need_packages() {
-  local wanted=() missing=() group package
+  local wanted=() group
   [ "$(uname -m)" = x86_64 ] || die "$(uname -m) is not supported: vt builds and runs VMs on x86-64 (amd64) only"
   for group in "$@"; do
     case "$group" in
@@ -44,11 +48,23 @@ need_packages() {
       rival) wanted+=(etcd-server wrk) ;;
       http-rival) wanted+=(nginx caddy nghttp2-client python3) ;;
       test) wanted+=(clang libclang-rt-dev syslinux mtools skopeo umoci buildah docker-registry apache2-utils haproxy nginx libnginx-mod-stream gnutls-bin nodejs chromium squashfs-tools socat python3 wireguard-tools iputils-ping iptables xfsprogs runc genisoimage pebble) ;;
+      *) die "'$group' is not a group of packages; see need_packages in scripts/common.sh" ;;
     esac
   done
-  for package in "${wanted[@]}"; do
-    dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null | grep -qx installed || missing+=("$package")
-  done
+  [ -z "$(missing_packages "${wanted[@]}")" ] || with_lock apt install_packages "${wanted[@]}" || exit
+}
+
+missing_packages() {
+  local installed package
+  installed=$(dpkg-query -W -f=' ${Package}=${db:Status-Status} ' "$@" 2>/dev/null) || true
+  for package in "$@"; do
+    [[ $installed = *" $package=installed "* ]] || echo "$package"
+  done | sort -u
+}
+
+install_packages() {
+  local missing
+  mapfile -t missing < <(missing_packages "$@")
   [ ${#missing[@]} = 0 ] && return 0
   command -v apt-get >/dev/null || die "missing: ${missing[*]}; this script installs them on Debian only, install them by hand"
   say "installing ${missing[*]}"
@@ -62,7 +78,7 @@ need_packages() {
 debian_source() {
   # shellcheck disable=SC2016 # apt expands the field
   local query=(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian') mirrors
-  prints . "${query[@]}" || as_root apt-get -o DPkg::Lock::Timeout=300 update -qq >&2 || die "apt-get update failed; see above"
+  prints . "${query[@]}" || with_lock apt as_root apt-get -o DPkg::Lock::Timeout=300 update -qq >&2 || die "apt-get update failed; see above"
   mirrors=$("${query[@]}")
   [ -n "$mirrors" ] || die "apt has no Debian mirror; add one to /etc/apt/sources.list"
   echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${mirrors%%$'\n'*} $1 main"
@@ -103,6 +119,8 @@ maven() {
 
 dist=distribution/target/dist
 bundle_link=guest/build/bundle
+# Inputs of the fixtures that `vt image layout` writes.
+image_layout_sources=(images/src/main distribution/src/main/java/dev/vt/distribution/ImageRole.java)
 
 # True if something that goes into the program is newer than the last build.
 stale() {

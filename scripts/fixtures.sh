@@ -47,7 +47,7 @@ fixture() (
   exec {fixture_lock}>"$fixture_dir.lock" || exit
   flock "$fixture_lock" || exit
   if [ ! -f "$fixture_dir.built" ] || [ ! -d "$fixture_dir" ]; then
-    remove_unused_fixtures
+    remove_unused_fixtures '*' 30
     remove_fixture "$fixture_dir" && mkdir "$fixture_dir" || exit
     say "building the fixture $1"
     run_strictly "$2" "$fixture_dir" >&2 && touch "$fixture_dir.built"
@@ -73,12 +73,42 @@ run_strictly() {
 
 remove_fixture() { rm -f "$1.built" && rm -rf --one-file-system "$1"; }
 
-# remove_unused_fixtures [NAME DAYS]: by default, all that were not used for 30 days. Locks stay, because a caller may have one open.
+# remove_unused_fixtures PREFIX DAYS: removes the matching fixtures that were unused for that long. Locks stay: a caller may have one open.
 remove_unused_fixtures() {
-  local lock unused=(-mmin "+$((${2:-30} * 24 * 60))")
+  local lock unused=(-mmin "+$(($2 * 24 * 60))")
   while IFS= read -r lock; do
     [[ $lock =~ -[0-9a-f]{16}\.lock$ && -d ${lock%.lock} ]] || continue
     # shellcheck disable=SC2094 # the lock is only read
     if flock -n 9 && prints . find "$lock" "${unused[@]}"; then remove_fixture "${lock%.lock}"; fi 9<"$lock"
-  done < <(find "$(fixture_cache)" -maxdepth 1 -name "${1:-*}-*.lock" "${unused[@]}")
+  done < <(find "$(fixture_cache)" -maxdepth 1 -name "$1-*.lock" "${unused[@]}")
+}
+
+# with_lock NAME COMMAND...: runs the command in a subshell, under a lock that all users of the cache share.
+with_lock() (
+  local lock_file lock_descriptor
+  lock_file=$(fixture_cache)/$1.lock
+  (umask 022 && mkdir -p "${lock_file%/*}") && exec {lock_descriptor}>"$lock_file" && flock "$lock_descriptor" || exit
+  ("${@:2}") {lock_descriptor}>&-
+)
+
+# renewed_every DAYS: prints a word that changes DAYS after its first use. It is an input for fixtures that download unpinned versions.
+renewed_every() { with_lock generation current_generation "$1"; }
+
+current_generation() {
+  local file
+  file=$(fixture_cache)/generation-$1
+  prints . find "$file" -size +0 -mtime "-$1" || date +%s%N >"$file"
+  cat "$file"
+}
+
+# publish SOURCE TARGET: copies a file or directory into place by renaming. A target that is up to date is not touched, so readers are safe.
+publish() { with_lock publish replace_if_different "$@"; }
+
+replace_if_different() {
+  local copy
+  if diff -rq "$1" "$2" >/dev/null 2>&1; then return; fi
+  copy=$(dirname "$2")/.publishing
+  mkdir -p "${copy%/*}" && rm -rf "$copy" && cp -r "$1" "$copy" || return
+  [ ! -d "$2" ] || rm -r "$2" || return
+  mv -fT "$copy" "$2"
 }

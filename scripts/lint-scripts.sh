@@ -16,12 +16,8 @@ mapfile -t python < <(sources py)
 shellcheck --external-sources "${shell[@]}"
 
 # Debian 12 has no Ruff. It comes from the PATH or from conda-forge; Pyflakes stands in where neither has it.
-PATH=$PATH:$PWD/guest/build/ruff/bin
-if ! command -v ruff >/dev/null && command -v micromamba >/dev/null; then
-  micromamba create -y -q -p "$PWD/guest/build/ruff" --override-channels -c conda-forge ruff >&2 || say "micromamba could not install Ruff"
-fi
-if command -v ruff >/dev/null; then
-  ruff check --quiet --no-cache --isolated --select E,F,I,B --line-length 150 "${python[@]}"
+if command -v ruff micromamba >/dev/null && ruff=$(conda_program ruff ruff); then
+  "$ruff" check --quiet --no-cache --isolated --select E,F,I,B --line-length 150 "${python[@]}"
 else
   say "Ruff is not installed: checking Python with Pyflakes"
   pyflakes3 "${python[@]}"
@@ -31,18 +27,12 @@ mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -Ev '^(sites|scripts)/t
 /usr/bin/mypy --strict --config-file scripts/mypy.ini --cache-dir guest/build/mypy --no-error-summary "${typed[@]}"
 
 # Debian 13 has no PHP_CodeSniffer, so every system unpacks Debian 12's.
-phpcs=$PWD/guest/build/phpcs
 unpack_phpcs() {
-  local apt=(apt-get -qq -o "Dir::Etc::SourceList=$phpcs/sources.list" -o Dir::Etc::SourceParts=- -o "Dir::State::Lists=$phpcs/lists"
-    -o "Dir::Cache=$phpcs/cache" -o "APT::Sandbox::User=$(id -un)")
-  rm -rf "$phpcs"
-  mkdir -p "$phpcs"/{lists/partial,cache}
-  debian_source bookworm > "$phpcs/sources.list"
-  (cd "$phpcs" && "${apt[@]}" update && "${apt[@]}" download php-codesniffer && dpkg-deb -x php-codesniffer_*.deb .) ||
-    die "PHP_CodeSniffer could not be downloaded from Debian 12; see above"
-  rm -r "$phpcs"/{lists,cache}
+  cd "$1"
+  debian_apt bookworm download php-codesniffer
+  dpkg-deb -x php-codesniffer_*.deb .
 }
-[ -f "$phpcs/usr/bin/phpcs" ] || unpack_phpcs
+phpcs=$(fixture phpcs unpack_phpcs)
 mapfile -t php < <(sources php | grep '^sites/')
 php -d "include_path=$phpcs/usr/share/php" "$phpcs/usr/bin/phpcs" -q --standard=PSR12 "${php[@]}"
 

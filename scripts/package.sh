@@ -2,14 +2,15 @@
 # ./dev package [--no-build] [--portable]: builds the Debian package, the archive and the client archives in distribution/target.
 # --portable builds only the client archive that has no Java runtime.
 # --no-build packages the jars of the last build. VT_VERSION overrides the version, and VT_TRAINING_SECONDS limits each training run (1200).
+# Results are cached by content. --for-tests packages the last build without the portable client, and accepts a cached package
+# whose version is that of another commit.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 umask 022
 
 packaging=distribution/packaging
-out=$PWD/distribution/target
-stage=$out/package
+target=distribution/target
 client_modules=java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver,jdk.net,jdk.unsupported,jdk.zipfs
 server_modules=$client_modules,java.se,jdk.jcmd,jdk.jfr,jdk.management,jdk.naming.dns,jdk.security.auth
 
@@ -37,11 +38,31 @@ link_runtime() {
 
 # program TREE MODULES JAR...: the launcher, the jars, a Java runtime and the start-up caches.
 program() {
+  local modules=$2 program_jars=("${@:3}") digest built
+  digest=$(jars_digest "${program_jars[@]}")
+  built=$(fixture package-program train_program "$(declare -f link_runtime)" "$modules" "$digest" "${program_inputs[@]}")
+  mkdir -p "$1"
+  cp -aT "$built" "$1"
+}
+
+# jars_digest JAR...: every build rewrites two libraries (see aot.sh), so only their versions count.
+jars_digest() {
+  local jar inputs=()
+  for jar in "$@"; do
+    case "${jar##*/}" in
+      picocli-* | bcprov-*) inputs+=("${jar##*/}") ;;
+      *) inputs+=("$jar") ;;
+    esac
+  done
+  content_digest "${inputs[@]}"
+}
+
+train_program() {
   local tree=$1
   mkdir -p "$tree/lib" "$tree/share/completion"
   install -m755 vt "$tree/"
-  install -m644 "${@:3}" "$tree/lib/"
-  link_runtime "$tree" "$2"
+  install -m644 "${program_jars[@]}" "$tree/lib/"
+  link_runtime "$tree" "$modules"
   # The caches stay valid when the tree moves, as long as the jars keep their sizes and modification times.
   say "training the start-up caches"
   scripts/aot.sh "$tree"
@@ -113,36 +134,66 @@ build_deb() {
 
 archive() { tar -C "$stage" --owner=0 --group=0 -I 'gzip -3' -cf "$out/$1.tar.gz" "$1"; }
 
+build_portable() {
+  local out=$1 stage=$1/stage portable=vt-portable-client-$version
+  stage_portable_client "$stage/$portable"
+  archive "$portable"
+  rm -rf "$stage"
+}
+
+build_native() {
+  local out=$1 stage=$1/stage full=vt-$version-linux-amd64 client=vt-client-$version-linux-amd64
+  say "building $client"
+  stage_client "$stage/$client"
+  archive "$client"
+  say "building $full"
+  stage_full "$stage/$full"
+  archive "$full"
+  say "building the Debian package"
+  build_deb "$stage/$full"
+  rm -rf "$stage"
+}
+
+# deliver DIRECTORY PATTERN...: copies the file that matches each pattern to distribution/target, and deletes its other versions there.
+deliver() {
+  local pattern file
+  for pattern in "${@:2}"; do
+    file=$(find "$1" -name "$pattern" -printf %f)
+    publish "$1/$file" "$target/$file"
+    find $target -maxdepth 1 -name "$pattern" ! -name "$file" -delete
+  done
+  rm -f $target/SHA256SUMS
+}
+
+write_checksums() { (cd $target && sha256sum vt_*.deb vt-*.tar.gz > SHA256SUMS); }
+
 case "$*" in
   "" | --portable) need_packages build && build_all ;;
   --no-build | "--no-build --portable") [ -d "$dist/lib" ] || die "there is no build to package; run ./dev package" ;;
+  --for-tests) [ -f "$dist/built" ] || die "there is no build to package; run ./dev build" ;;
   *) die "usage: ./dev package [--no-build] [--portable]" ;;
 esac
 use_jdk
 version=${VT_VERSION:-$(default_version)}
 [[ $version =~ ^[0-9][0-9A-Za-z.+~]*$ ]] || die "VT_VERSION must start with a digit and contain only letters, digits and . + ~"
-full=vt-$version-linux-amd64
-client=vt-client-$version-linux-amd64
-portable=vt-portable-client-$version
+program_inputs=(vt scripts/aot.sh "$(client_jars)" "$(cat "$JAVA_HOME/release")")
+all_jars=$(LC_ALL=C && jars_digest "$dist"/lib/*.jar)
+package_inputs=(scripts/package.sh "$packaging" "$all_jars" "${program_inputs[@]}")
 
-rm -rf "$stage" "$out"/vt-portable-client-*.tar.gz
-say "building $portable"
-stage_portable_client "$stage/$portable"
-archive "$portable"
+if [ "$*" = --for-tests ]; then
+  package_inputs+=("version=${VT_VERSION:-}")
+else
+  package_inputs+=("version=$version")
+  built=$(fixture package-portable build_portable "${package_inputs[@]}")
+  with_lock package deliver "$built" 'vt-portable-client-*.tar.gz'
+fi
 if [[ $* = *--portable ]]; then
-  rm -rf "$stage"
-  du -h "distribution/target/$portable.tar.gz"
+  du -h $target/vt-portable-client-*.tar.gz
   exit
 fi
-rm -f "$out"/vt_*.deb "$out"/vt-*-linux-amd64.tar.gz
-say "building $client"
-stage_client "$stage/$client"
-archive "$client"
-say "building $full"
-stage_full "$stage/$full"
-archive "$full"
-say "building the Debian package"
-build_deb "$stage/$full"
-rm -rf "$stage"
-(cd "$out" && sha256sum vt_*.deb vt-*.tar.gz > SHA256SUMS)
-du -h distribution/target/{vt_*.deb,vt-*.tar.gz}
+built=$(fixture package-native build_native "${package_inputs[@]}" "$bundle_link/bundle.json" docs monitoring)
+with_lock package deliver "$built" 'vt_*.deb' 'vt-[0-9]*-linux-amd64.tar.gz' 'vt-client-*-linux-amd64.tar.gz'
+[ "$*" = --for-tests ] || with_lock package write_checksums
+# Packages are large, and most commits replace them.
+remove_unused_fixtures package 3
+du -h $target/{vt_*.deb,vt-*.tar.gz}

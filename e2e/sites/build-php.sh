@@ -6,26 +6,12 @@
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/../.."
 source scripts/common.sh
-repository=$(readlink -f guest/build)/sitehost/php-1
 libraries=/opt/php8.4-libraries
-
-# private_apt SUITE ARGUMENT...: apt with one source, on a system where nothing is installed.
-private_apt() {
-  apt-get -qq -o Dir::Etc::SourceList="$build/$1.list" -o Dir::Etc::SourceParts=/dev/null -o Dir::State::Lists="$build/$1-lists" \
-    -o Dir::State::status="$build/status" -o Dir::Cache="$build/cache" -o APT::Sandbox::User="$(id -un)" "${@:2}"
-}
+mapfile -t packages < <(sed -n 's/^  - php-/php8.4-/p' sites/ansible/roles/packages/vars/main.yml)
 
 download() {
-  local suite packages
-  touch "$build/status"
-  for suite in bookworm trixie; do
-    mkdir -p "$build/$suite-lists/partial"
-    debian_source "$suite" >"$build/$suite.list"
-    private_apt "$suite" update
-  done
-  (cd "$build" && private_apt bookworm download patchelf && dpkg-deb -x patchelf_*.deb patchelf)
-  mapfile -t packages < <(sed -n 's/^  - php-/php8.4-/p' sites/ansible/roles/packages/vars/main.yml)
-  private_apt trixie install -y --download-only --no-install-recommends "${packages[@]}"
+  (cd "$build" && debian_apt bookworm download patchelf && dpkg-deb -x patchelf_*.deb patchelf)
+  debian_apt trixie -o Dir::Cache::Archives="$build/cache/archives" install --download-only "${packages[@]}"
 }
 
 # add_libraries TREE
@@ -51,21 +37,16 @@ repack() {
     # Unlike RUNPATH, RPATH also applies to the extensions and their libraries.
     "$patchelf" --force-rpath --set-rpath "$libraries" "$program"
   done
-  dpkg-deb -Znone --root-owner-group --build "$tree" "$build/out/$name.deb"
+  dpkg-deb -Znone --root-owner-group --build "$tree" "$repository/$name.deb"
 }
 
-mkdir -p "$(dirname "$repository")"
-exec 9>"$repository.lock"
-flock 9
-if [ ! -d "$repository" ]; then
-  say "building the packages of PHP 8.4"
-  build=$repository.partial
+build_repository() {
+  local repository=$1 build=$1/build package
+  mkdir -p "$build/cache/archives/partial"
+  download
+  for package in "$build"/cache/archives/php8.4-*.deb; do repack "$package"; done
   rm -rf "$build"
-  mkdir -p "$build"/{cache/archives/partial,out}
-  download >&2
-  for package in "$build"/cache/archives/php8.4-*.deb; do repack "$package" >&2; done
-  (cd "$build/out" && apt-ftparchive packages . >Packages)
-  mv "$build/out" "$repository"
-  rm -rf "$build"
-fi
-echo "$repository"
+  (cd "$repository" && apt-ftparchive packages . >Packages)
+}
+
+fixture php-repository build_repository e2e/sites/build-php.sh "${packages[*]}" "$(debian_generation)"

@@ -4,23 +4,9 @@
 # Needs root, mmdebstrap, umoci and a mirror of Debian.
 # postgres17 and postgres18 are from conda-forge, and need micromamba.
 set -euo pipefail
-# Building mounts parts of this machine below a directory that is removed afterwards, whatever happens: nobody else's /dev/shm is in reach
-# of that, because all of it is in a mount namespace of its own.
-if [ "${IN_NAMESPACE:-no}" = no ]; then
-  IN_NAMESPACE=yes exec unshare --mount --propagation private "$(readlink -f "$0")" "$@"
-fi
-mount -t tmpfs tmpfs /dev/shm
 cd "$(dirname "$(readlink -f "$0")")/../.."
-out=$PWD/guest/build/samples
-layout=$out/images
+source scripts/common.sh
 here=$PWD/samples/images
-mkdir -p "$out"
-work=$(mktemp -d)
-chmod 755 "$work"
-export TMPDIR=$work
-trap 'rm -rf --one-file-system "$work"' EXIT
-
-has() { [ -f "$layout/index.json" ] && umoci ls --layout "$layout" | grep -qx "$1"; }
 
 # A layer of what COMMAND does to the image BASE's files, as the image NAME.
 layer() { # BASE NAME COMMAND...
@@ -31,28 +17,13 @@ layer() { # BASE NAME COMMAND...
 }
 
 debian() { # ROOT
-  mmdebstrap --quiet --variant=minbase --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' \
-    --dpkgopt='path-exclude=/usr/share/locale/*' bookworm - | tar -C "$1" -x --exclude='./dev/*'
+  debian_root bookworm "$1"
+  packages '?priority(required)' "$1"
+  find "$1/dev" -xdev -mindepth 1 -delete
   rm -f "$1/etc/hostname" "$1/etc/resolv.conf"
 }
 
-# With /proc, which some packages' scripts want; the mounts go with the namespace.
-packages() { # PACKAGE... ROOT
-  local root=${*: -1}
-  cp /etc/resolv.conf "$root/etc/"
-  printf '#!/bin/sh\nexit 101\n' > "$root/usr/sbin/policy-rc.d" # starts no service
-  chmod 755 "$root/usr/sbin/policy-rc.d"
-  unshare --mount --pid --fork --kill-child sh -ec '
-    root=$1; shift
-    mount -t proc proc "$root/proc"
-    mount --rbind /dev "$root/dev"
-    unset TMPDIR
-    export DEBIAN_FRONTEND=noninteractive LC_ALL=C PATH=/usr/sbin:/usr/bin:/sbin:/bin
-    chroot "$root" apt-get update -qq
-    chroot "$root" apt-get install -y -qq -o Dpkg::Options::=--force-unsafe-io --no-install-recommends "$@" > /dev/null
-    chroot "$root" apt-get clean' packages "$root" "${@:1:$#-1}"
-  rm -rf "$root"/var/lib/apt/lists/* "$root"/etc/resolv.conf "$root/usr/sbin/policy-rc.d"
-}
+packages() { debian_install bookworm "${*: -1}" "${@:1:$#-1}"; } # PACKAGE... ROOT
 
 nginx() {
   packages nginx-light "$1"
@@ -69,7 +40,8 @@ postgres() {
 }
 
 conda_postgres() { # VERSION ROOT
-  micromamba create -y -q -p "$2/opt/postgresql" --relocate-prefix /opt/postgresql --always-copy --override-channels -c conda-forge "postgresql=$1" >&2
+  need_micromamba "PostgreSQL $1 comes from conda-forge"
+  conda_create "$2/opt/postgresql" --relocate-prefix /opt/postgresql "postgresql=$1"
   rm -rf "$2"/opt/postgresql/{include,conda-meta,share/doc,share/man} "$2"/opt/postgresql/lib/*.a
   chroot "$2" useradd --system --uid 999 --user-group postgres
 }
@@ -106,14 +78,19 @@ java() {
 
 config() { umoci config --image "$layout:$1" --clear=config.entrypoint --clear=config.cmd "${@:2}"; }
 
-if ! has debian; then
-  [ -f "$layout/index.json" ] || umoci init --layout "$layout"
+build_base() {
+  local work=$1 layout=$1/layout
+  umoci init --layout "$layout"
   umoci new --image "$layout:empty"
   layer empty debian debian
   config debian --config.env PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin --config.cmd /bin/bash
-fi
-for name in "$@"; do
-  has "$name" && continue
+}
+
+build_image() {
+  local work=$1 layout=$1/layout
+  mkdir "$layout"
+  cp -al "$base/layout/blobs" "$layout/"
+  cp "$base"/layout/{index.json,oci-layout} "$layout/"
   layer debian "$name" "$name"
   case "$name" in
     nginx) config nginx --config.exposedports 80/tcp --config.cmd nginx --config.cmd -g --config.cmd 'daemon off;' ;;
@@ -140,4 +117,33 @@ for name in "$@"; do
     chat) config chat --config.user nobody --config.workingdir /srv/chat --config.cmd node --config.cmd server.js ;;
     java) config java --config.exposedports 8080/tcp --config.user nobody --config.workingdir /srv --config.cmd java --config.cmd Greeter ;;
   esac
+}
+
+# add_tags SOURCE TARGET: merges one layout into another. The index is replaced last and no blob is deleted, so readers are safe.
+add_tags() {
+  local file
+  mkdir -p "$2/blobs/sha256"
+  for file in "$1"/blobs/sha256/* "$1/oci-layout"; do
+    [ -f "$2${file#"$1"}" ] || publish "$file" "$2${file#"$1"}"
+  done
+  [ -f "$2/index.json" ] || publish "$1/index.json" "$2/index.json"
+  jq '.manifests = (.manifests + input.manifests | unique_by(.annotations["org.opencontainers.image.ref.name"]))' \
+    "$1/index.json" "$2/index.json" > "$2.index"
+  mv "$2.index" "$2/index.json"
+}
+
+for name in "$@"; do
+  case "$name" in
+    nginx | redis | node) inputs=() ;;
+    postgres) inputs=("$here/postgres-start") ;;
+    postgres1[78]) inputs=("$(declare -f conda_postgres conda_create)") ;;
+    stock_db) inputs=("$(declare -f postgres)" samples/stock/db/entrypoint.sh) ;;
+    stock_web) inputs=(samples/stock/web/app.py) ;;
+    chat) inputs=(samples/chat/{.npmrc,package.json,package-lock.json,server.js}) ;;
+    java) inputs=("$here/Greeter.java") ;;
+    *) die "there is no sample image '$name'" ;;
+  esac
+  base=$(fixture image-base build_base "$(declare -f layer debian packages config)" "$(debian_generation)")
+  image=$(fixture "image-$name" build_image "$base" "$(declare -f "$name")" "${inputs[@]}")
+  with_lock images add_tags "$image/layout" guest/build/samples/images
 done

@@ -5,38 +5,35 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/../../.."
 source scripts/common.sh
 app=e2e/rented/app
-layout=guest/build/samples/notes-$(cat $app/{build.sh,server.js,package-lock.json} | sha256sum | cut -c1-12)
-debian=guest/build/samples/notes-debian
+
+extract_debian() {
+  local apt_source
+  apt_source=$(debian_source bookworm)
+  unshare --mount --propagation private mmdebstrap --quiet --variant=extract --include=nodejs,redis-server bookworm "$1" "$apt_source"
+  cp /bin/busybox "$1/"
+}
 
 build() {
-  local program file
-  work=$(mktemp -d)
-  trap 'rm -rf "$work"' EXIT
-  if [ ! -d $debian ]; then
-    mkdir -p "$(dirname $debian)"
-    unshare --mount --propagation private mmdebstrap --quiet --variant=extract --include=nodejs,redis-server bookworm "$debian.$$" "$(debian_source bookworm)"
-    cp /bin/busybox "$debian.$$/"
-    mv "$debian.$$" $debian
-  fi
-  local root=$work/root
+  local program file root=$1/root
   mkdir -p "$root"/{app,bin,etc} && mkdir -m1777 "$root/tmp"
   for program in /usr/bin/node /usr/bin/redis-server; do
-    for file in $program $(chroot $debian /lib64/ld-linux-x86-64.so.2 --list $program | grep -o '/[^ ]*'); do
-      install -D "$debian$(chroot $debian /busybox realpath "$file")" "$root$file"
+    for file in $program $(chroot "$debian" /lib64/ld-linux-x86-64.so.2 --list $program | grep -o '/[^ ]*'); do
+      install -D "$debian$(chroot "$debian" /busybox realpath "$file")" "$root$file"
     done
   done
   # Debian's Node.js loads some of its built-in modules from here.
   mkdir -p "$root/usr/share"
-  cp -r $debian/usr/share/nodejs "$root/usr/share/"
+  cp -r "$debian/usr/share/nodejs" "$root/usr/share/"
   cp /bin/busybox "$root/bin/"
   for program in sh cat grep; do ln -s busybox "$root/bin/$program"; done
   echo 'app:x:1000:1000::/app:/bin/sh' > "$root/etc/passwd"
   echo 'app:x:1000:' > "$root/etc/group"
   cp $app/{.npmrc,package.json,package-lock.json,server.js} "$root/app/"
   (cd "$root/app" && npm ci --ignore-scripts --loglevel=error)
-  ./vt image layout "$root" "$work/layout" --env PATH=/usr/bin:/bin --user app --cmd node
-  mv "$work/layout" "$layout"
+  ./vt image layout "$root" "$1/layout" --env PATH=/usr/bin:/bin --user app --cmd node
+  rm -r "$root"
 }
 
-[ -d "$layout" ] || build >&2
-echo "$layout"
+debian=$(fixture notes-debian extract_debian "$(renewed_every 30)")
+built=$(fixture notes build "$debian" $app/{.npmrc,package.json,package-lock.json,server.js} /bin/busybox "${image_layout_sources[@]}")
+echo "$built/layout"
