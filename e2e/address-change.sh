@@ -13,16 +13,13 @@ nodes=(1 2)
 edges=(2)
 nodes_begin address
 
-get() {
-  on 1 curl -sf -g --max-time 10 --cacert "$home/server/ca.pem" -H "authorization: Bearer $token" "$api_urls$1"
-}
-ports() { get /v1/cluster/doctor | jq -r ".items[] | select(.name == \"ports\") | .$1"; }
+ports() { api /v1/cluster/doctor | jq -r ".items[] | select(.name == \"ports\") | .$1"; }
 ports_work() { [ "$(ports verdict)" = ok ]; }
 names_address() { [[ $(ports fix) == "vt nodes set-address "* ]]; }
-mesh_works() { get /v1/nodes | jq -e '[.items[].observed.overlay.peers[]? | select(.state == "up")] | length == 2' >/dev/null; }
+mesh_works() { api /v1/nodes | jq -e '[.items[].observed.overlay.peers[]? | select(.state == "up")] | length == 2' >/dev/null; }
 has_address() {
-  get /v1/nodes?name=node-2 | jq -e --arg address "$1" '.items[0].underlay == [$address]' >/dev/null &&
-    get /v1/edges | jq -e --arg address "$1" '.items[0].addresses == [$address]' >/dev/null
+  api /v1/nodes?name=node-2 | jq -e --arg address "$1" '.items[0].underlay == [$address]' >/dev/null &&
+    api /v1/edges | jq -e --arg address "$1" '.items[0].addresses == [$address]' >/dev/null
 }
 # readdress ADDRESS...: replaces the addresses of host 2.
 readdress() {
@@ -30,13 +27,12 @@ readdress() {
   on 2 ip -6 addr flush dev eth0 scope global
   for address in "$@"; do on 2 ip -6 addr add "$address/64" dev eth0 nodad; done
 }
-reaches_over_mesh() { on 1 ping -c 1 -W 1 "$(get /v1/nodes?name=node-2 | jq -r '.items[0].overlay_ipv6')" >/dev/null; }
+reaches_over_mesh() { on 1 ping -c 1 -W 1 "$(api /v1/nodes?name=node-2 | jq -r '.items[0].overlay_ipv6')" >/dev/null; }
 
 all_steps() { printf '%s\n' up automatic ambiguous; }
 
 step_up() {
   cluster_up
-  token=$(operator auth tokens create checks --format ids)
   expect_within 120 ports_work
   expect_within 120 mesh_works
 }

@@ -6,15 +6,10 @@
 # e2e/images.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-img}
-hosts_count=3
+source e2e/lib/lab.sh
+use_lab vms
 nodes=(2 3)
 edges=(2 3)
-nodes_begin images
 
 project=(--org dev --project images)
 db=("${project[@]}" --app postgres --env prod)
@@ -26,16 +21,14 @@ sql() { on 1 psql -h "$edge" -U postgres -d postgres -X -q -At -v ON_ERROR_STOP=
 all_steps() { printf '%s\n' up serve database agent_killed backup restore move disk adopt; }
 
 step_up() {
-  cluster_up
-  mkdir "$home/backups"
-  operator config set "backup.stores=[\"main=dir:$home/backups\"]" >/dev/null
+  join_machines
   operator projects create images --org dev >/dev/null
 }
 
 push() { # NAME...
   samples/images/build.sh "$@" >&2
   local name token
-  token=$(operator auth tokens create skopeo --format ids)
+  token=$(cat "$home/api-token")
   for name in "$@"; do
     skopeo_push "$token" "oci:guest/build/samples/images:$name" "dev/$name:1"
   done
@@ -67,6 +60,8 @@ step_serve() {
 redis_answers() { prints '^.PONG' on 1 timeout 5 bash -c 'exec 3<>/dev/tcp/fd99::2/6379; printf "PING\r\n" >&3; head -n 1 <&3'; }
 
 step_database() {
+  mkdir "$home/backups"
+  operator config set "backup.stores=[\"main=dir:$home/backups\"]" >/dev/null
   push postgres
   app postgres
   printf %s "$password" >"$home/password"
@@ -110,8 +105,8 @@ none_lost() {
   say "   $(wc -l <"$home/acknowledged") transactions were acknowledged, all are there"
 }
 
-instance() { operator instances list "${db[@]}" --json | jq -r '.items[] | select(.status == "ready") | [.id, .node_id, .boot_id] | @tsv'; }
-node_of_db() { operator nodes list --json | jq -er --arg id "$(instance | cut -f2)" '.items[] | select(.id == $id) | .name[5:]'; }
+instance() { api "$(env_path postgres prod)/instances" | jq -r '.items[] | select(.status == "ready") | [.id, .node_id, .boot_id] | @tsv'; }
+node_of_db() { api /v1/nodes | jq -er --arg id "$(instance | cut -f2)" '.items[] | select(.id == $id) | .name[5:]'; }
 
 still() { [ "$(instance)" = "$1" ]; }
 
@@ -182,12 +177,13 @@ step_move() {
   expect_exit 0 operator nodes drain "node-$from" --yes
   expect_exit 0 operator volumes move postgres-restored --to "node-$to" --org dev --yes
   move=$(sed -nE 's/^ +move +(mov_[0-9a-z]+)$/\1/p' "$work/out")
-  expect_within 300 prints '"step": "(saving|restoring)"' operator moves describe "$move" --org dev --json
+  max_pause_tenths=5 expect_within 300 prints '"step": ?"(saving|restoring)"' api "$(org_path)/moves/$move"
   stop_role KILL server
   start_server
   expect_within 120 serves
   expect_exit 0 operator wait move "$move" --org dev --for succeeded --wait-timeout 15m
-  ! wait $running || fail "the load went on while the database moved"
+  expect_exit 2 wait $running
+  expect_text "$home/load-20.out" 'Run was aborted'
   expect_within 60 sql 'SELECT 1'
   [ "$(node_of_db)" = "$to" ] || fail "the database is not on node $to"
   [ "$(volume_of_db .id)" != "$old" ] || fail "the volume was not replaced"
@@ -203,12 +199,13 @@ step_adopt() {
   to=$((5 - from))
   volume=$(volume_of_db .id)
   load 30 15
+  spend_lab
   stop_role KILL "agent-$from"
   stop_vms "$from"
   cp --sparse=always "$home/agent-$from/volumes/devices/$volume.raw" "$home/agent-$to/volumes/devices/"
   expect_exit 5 operator volumes adopt postgres-restored --node "node-$to" --org dev
   expect_text "$work/err" 'may still use it'
-  expect_within 180 prints '"health": "offline"' operator nodes list --json
+  expect_within 180 prints '"health": ?"offline"' api /v1/nodes
   expect_exit 0 operator nodes delete "node-$from" --force --yes
   edge=fd99::$to
   expect_exit 0 operator volumes adopt postgres-restored --node "node-$to" --org dev
@@ -221,13 +218,13 @@ step_adopt() {
 step_disk() {
   samples/disk/build.sh >&2
   local token
-  token=$(operator auth tokens create skopeo --format ids)
+  token=$(cat "$home/api-token")
   skopeo_push "$token" oci:guest/build/samples/disk:debian "dev/debian:12"
   ssh-keygen -q -t ed25519 -N '' -f "$home/key"
   expect_exit 0 operator vms create own --image "$registry/dev/debian:12" --firmware uefi --ssh-key "$home/key.pub" --memory 1Gi --disk 4Gi --start
   expect_exit 0 operator wait vm own --wait-timeout 5m
   address=$(operator vms describe own --json | jq -er .item.overlay_ipv6)
-  at=$(operator nodes list --json | jq -er --arg id "$(operator vms describe own --json | jq -er .item.node_id)" '.items[] | select(.id == $id) | .name[5:]')
+  at=$(api /v1/nodes | jq -er --arg id "$(operator vms describe own --json | jq -er .item.node_id)" '.items[] | select(.id == $id) | .name[5:]')
   expect_within 900 prints '^own$' guest hostname
   expect_within 60 prints "$address" guest getent ahosts own.vm.vt.internal
   # The partition has grown to the VM's disk.

@@ -5,27 +5,22 @@
 # e2e/monitoring.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-mon}
-hosts_count=3
+source e2e/lib/lab.sh
+use_lab network
 nodes=(2)
 edges=(2)
 client_host=3
 agent_metrics='[fd99::2]:8450'
 edge_metrics='[fd99::2]:9090'
-agent_flags=(--metrics-listen "$agent_metrics")
-nodes_begin monitoring
 
 export VT_ORG=dev VT_PROJECT=monitoring VT_APP=hello VT_ENV=prod
+# The server inherits these when the lab starts, so this journey must be the first of its lab.
 export OTEL_EXPORTER_OTLP_ENDPOINT='http://[fd99::3]:4318' OTEL_METRIC_EXPORT_INTERVAL=15000
 config=$home/prometheus
 image=$registry/dev/hello:1
 received=$home/otlp.jsonl
 
-all_steps() { printf '%s\n' rules up app workloads scrape dashboards otlp alerts mail; }
+all_steps() { printf '%s\n' rules up app workloads scrape dashboards otlp alerts mail disconnect; }
 
 get() { on "$client_host" curl -sS --fail-with-body -g --max-time 60 "$@"; }
 query() { get 'http://[::1]:9090/api/v1/query' --data-urlencode "query=$1"; }
@@ -42,11 +37,10 @@ step_rules() {
 
 step_up() {
   samples/hello/build.sh 1 >&2
-  hosts_up
-  on 3 python3 e2e/monitoring/otlp_receiver.py fd99::3 4318 >"$received" 2>"$home/receiver.log" &
-  start_server
-  expect_within 300 serves
-  join_all
+  ip netns exec "$(host 3)" python3 e2e/monitoring/otlp_receiver.py fd99::3 4318 >"$received" 2>"$home/receiver.log" &
+  echo $! >"$home/receiver.pid"
+  disown
+  join_machines
   start_prometheus
 }
 
@@ -57,8 +51,7 @@ start_prometheus() {
   operator cluster authority show --pem >"$config/vt-ca.pem"
   sed -i -e "s/server-1[^\"]*/$registry/; s/node-1[^\"]*/$agent_metrics/; s/edge-1[^\"]*/$edge_metrics/; s/30s/10s/" "$config/prometheus.yml"
   promtool check config "$config/prometheus.yml" >&2
-  on 3 prometheus --config.file "$config/prometheus.yml" --storage.tsdb.path "$config/data" --web.listen-address '[::1]:9090' \
-    >"$home/prometheus.log" 2>&1 &
+  start_background prometheus 3 prometheus --config.file "$config/prometheus.yml" --storage.tsdb.path "$config/data" --web.listen-address '[::1]:9090'
 }
 
 step_app() {
@@ -120,6 +113,9 @@ step_otlp() {
     and (map(select(.parent as $parent | $ids | index($parent) | not) | .span) == ["deploy"])' || fail "the spans are not one tree"
 }
 
+# The roles outlive the receiver, so each one restarts without the exporter.
+without_otlp() { (unset OTEL_EXPORTER_OTLP_ENDPOINT OTEL_METRIC_EXPORT_INTERVAL && "$@"); }
+
 step_alerts() {
   local alert
   holds 'absent(ALERTS{alertstate="firing"})' || fail "alerts fire on a healthy cluster: $(query ALERTS)"
@@ -128,7 +124,7 @@ step_alerts() {
     expect_within 300 firing $alert
     say "   $alert fires"
   done
-  start_server
+  without_otlp start_server
   expect_within 300 holds 'absent(ALERTS{alertstate="firing"}) and on () count(up == 1) == 3'
   say "   all alerts have cleared"
 }
@@ -139,21 +135,27 @@ mails() { mailbox messages | jq -er --arg pattern "$1" '.messages[] | select(.Su
 
 step_mail() {
   local opened='ERROR: .*node' resolved='RESOLVED: .*node' subject
-  on 3 mailpit --disable-version-check --smtp-disable-rdns --smtp '[fd99::3]:1025' --listen '[::1]:8025' --database "$home/mailpit.db" \
-    >"$home/mailpit.log" 2>&1 &
+  start_background mailpit 3 mailpit --disable-version-check --smtp-disable-rdns --smtp '[fd99::3]:1025' --listen '[::1]:8025' \
+    --database "$home/mailpit.db"
   expect_within 30 mailbox messages
   expect_exit 0 operator alerts channels create mail --cluster --type email --to ops@example.com --from vt@example.com \
     --smtp-host fd99::3 --smtp-port 1025 --smtp-security none
   expect_exit 0 operator alerts channels test mail --cluster
   stop_role KILL agent-2
   expect_within 180 mails "$opened"
-  start_agent 2
+  without_otlp start_agent 2
   expect_within 240 mails "$resolved"
   for subject in "$opened" "$resolved"; do
     expect_equal "$(mails "$subject" | wc -l)" 1 "the number of messages with '$subject'"
     mailbox "message/$(mails "$subject")" | jq -r '"\(.From.Address) to \(.To[].Address): \(.Subject)\n\(.Text)"' | tee "$work/mail" >&2
     expect_text "$work/mail" '^vt@example.com to ops@example.com: '
   done
+}
+
+step_disconnect() {
+  expect_exit 0 operator alerts channels delete mail --cluster --yes
+  stop_role TERM edge-2
+  without_otlp start_edge 2
 }
 
 run_steps monitoring "$@"

@@ -4,35 +4,27 @@
 # e2e/network.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-source e2e/lib/services.sh
-services_host=1
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-net}
-hosts_count=4
+source e2e/lib/lab.sh
+use_lab network
 nodes=(2 3 4)
 edges=(2 3)
 edge_flags=(--drain-seconds 300 --unready-seconds 8)
-nodes_begin network
 
 # A row per ready instance: id, process, node, address.
 instances() { # ENV
-  operator instances list --org dev --project net --app shop --env "$1" --json |
+  api "$(env_path shop "$1")/instances" |
     jq -r '.items[] | select(.status == "ready") | [.id, .process_type, .node_id, .overlay_ipv6] | @tsv'
 }
 ready() { [ "$(instances "$1" | wc -l)" = "$2" ]; }
-all_up() { [ "$(operator nodes list --json | jq '[.items[].observed.overlay.peers[]? | select(.state == "up")] | length')" = $((${#nodes[@]} * (${#nodes[@]} - 1))) ]; }
+all_up() { [ "$(api /v1/nodes | jq '[.items[].observed.overlay.peers[]? | select(.state == "up")] | length')" = $((${#nodes[@]} * (${#nodes[@]} - 1))) ]; }
 
 all_steps() { printf '%s\n' up mesh deploy names isolation narrow edges edge_cut drain explained policies egress egress_ipv4 ipv4 networks reasons rotate rotate_offline repair relay server_gone node_gone; }
 
 step_up() {
-  hosts_up
+  # The steps change the hosts' routes, and revoke a node.
+  spend_lab
   start_dns
-  start_server
-  expect_within 300 serves
-  join_all
+  join_machines
   local n
   for n in "${nodes[@]}"; do
     [ "$(stat -c %a "$home/agent-$n/wg.key")" = 600 ] || fail "the overlay's private key may be read by others (O2)"
@@ -42,7 +34,7 @@ step_up() {
 step_mesh() {
   # O10: each node hears every other one over the overlay.
   expect_within 60 all_up
-  operator nodes list --json | jq -r '.items[] | .name as $n | .observed.overlay | "   " + $n + " " + .device + ": " + ([.peers[] | .state + " " + ((.rtt_micros // 0) | tostring) + " us"] | join(", "))' >&2
+  api /v1/nodes | jq -r '.items[] | .name as $n | .observed.overlay | "   " + $n + " " + .device + ": " + ([.peers[] | .state + " " + ((.rtt_micros // 0) | tostring) + " us"] | join(", "))' >&2
 }
 
 step_deploy() {
@@ -81,6 +73,11 @@ run_in() {
   operator exec "$id" --org dev --project net --app shop --env "$env" -- "$@"
 }
 fetch() { prints 'hello from vt' run_in "$1" "$2" busybox timeout 5 wget -q -O - "http://$3:8080/"; }
+# connect ENV INSTANCE ADDRESS PORT: unlike wget, nc reports whether a connection was dropped or refused.
+connect() { run_in "$1" "$2" busybox nc -w 3 "$3" "$4" -e /bin/true; }
+is_dropped() { is_refused 1 'nc: timed out' connect "$@"; }
+first_ipv6() { instances prod | sed -n 1p | cut -f4; }
+first_ipv4() { ipv4_of prod "$(first)" "$(dns_name "$(first)")"; }
 
 step_names() {
   # D1, D4: by its own name, by the process's, and by the short one that the search list completes.
@@ -92,19 +89,29 @@ step_names() {
 }
 
 step_isolation() {
-  local other target
+  local other ipv6 ipv4 n name=web.prod.shop.dev.vt.internal
   other=$(instances other | cut -f1)
-  target=$(instances prod | sed -n 1p | cut -f4)
-  # D3: what it may not reach has no name. P2: nor does the address answer.
-  fetch other "$other" web.prod.shop.dev.vt.internal && fail "another environment's name resolves"
-  fetch other "$other" "[$target]" && fail "another environment's instance answers"
-  target=$(ipv4_of prod "$(first)" "$(dns_name "$(first)")")
-  [[ $target == 100.* ]] || fail "an instance has no IPv4 address"
-  fetch other "$other" "$target" && fail "another environment's instance answers by IPv4"
-  # P5: no instance reaches a host or the server.
-  run_in prod "$(first)" busybox timeout 3 busybox nc fd99::1 8440 -e /bin/true && fail "an instance reaches the server"
-  # And none of this because nothing works there.
+  ipv6=$(first_ipv6)
+  ipv4=$(first_ipv4)
+  [[ $ipv4 == 100.* ]] || fail "an instance has no IPv4 address"
+  # The source has a network in both families: it reaches its node's resolver. step_policies repeats its probes with the port opened.
   expect_within 10 fetch other "$other" "$(dns_name "$other")"
+  expect_exit 0 run_in other "$other" busybox nslookup -type=aaaa web.other.shop.dev.vt.internal
+  expect_exit 0 run_in other "$other" busybox nslookup -type=a web.other.shop.dev.vt.internal 100.64.15.254
+  # The target answers the same probes from its own environment.
+  expect_exit 0 run_in prod "$(second)" busybox nslookup -type=aaaa $name
+  expect_within 10 connect prod "$(second)" "$ipv6" 8080
+  expect_within 10 connect prod "$(second)" "$ipv4" 8080
+
+  expect_refusal 1 "can't find $name: NXDOMAIN" run_in other "$other" busybox nslookup -type=aaaa $name
+  expect_refusal 1 "can't find $name: NXDOMAIN" run_in other "$other" busybox nslookup -type=a $name
+  expect_refusal 1 'nc: timed out' connect other "$other" "$ipv6" 8080
+  # A node drops the packet if its plan has the target. Otherwise it has no route for that IPv4 address.
+  expect_refusal 1 'nc: (timed out|.*: (No route to host|Network is unreachable))' connect other "$other" "$ipv4" 8080
+
+  # Every node reaches the server, but an instance does not.
+  for n in "${nodes[@]}"; do expect_exit 0 on "$n" busybox nc -w 3 fd99::1 8440 -e /bin/true; done
+  expect_refusal 1 'nc: timed out' connect prod "$(second)" fd99::1 8440
 }
 
 step_edges() {
@@ -139,7 +146,7 @@ receives() { prints '^65536' run_in prod "$(first)" busybox timeout 10 busybox s
 step_edge_cut() {
   # B3, B5: an edge that alone does not reach a node stops using what runs there, though every server says that it is ready.
   local edge=2 node n took slow=0 last=0 began
-  node=$(operator nodes list --json | jq -r --arg ids "$(instances prod | cut -f3)" \
+  node=$(api /v1/nodes | jq -r --arg ids "$(instances prod | cut -f3)" \
     --arg own "node-$edge" '[.items[] | select((.id | inside($ids)) and .name != $own) | .name][0]')
   cut_between $edge "${node#node-}"
   began=$(date +%s%N)
@@ -171,15 +178,16 @@ backend edges
   server edge-2 [fd99::2]:8080
   server edge-3 [fd99::3]:8080
 EOF
-  on 1 haproxy -f "$home/haproxy.cfg" >"$home/haproxy.log" 2>&1 &
+  start_background haproxy 1 haproxy -f "$home/haproxy.cfg"
   expect_within 20 prints 'hello from vt' on 1 curl -sf --max-time 5 http://127.0.0.1:9000/
   rm -f "$home/drained"
   on 1 python3 e2e/network/clients.py 9000 fd99::2 "$home/drained" >"$home/clients.out" 2>&1 &
   local clients=$!
   sleep 2
+  expect_equal "$(advertised_edges)" '2 3' "the edges of the endpoint"
   operator edges drain edge-2 >/dev/null
   expect_within 60 is_closed_to_new 2
-  ! operator endpoints list --org dev --project net --app shop --env prod --json | grep -q 'fd99::2' || fail "clients are still told to come"
+  expect_equal "$(advertised_edges)" 3 "the edges of the endpoint during the drain"
   sleep 2
   touch "$home/drained"
   wait $clients || { cat "$home/clients.out" >&2; fail "a client was turned away"; }
@@ -187,7 +195,11 @@ EOF
   operator edges activate edge-2 >/dev/null
   expect_within 20 answers 2
 }
-is_closed_to_new() { ! on 1 curl -s -g --max-time 5 "http://[fd99::$1]:8080/" >/dev/null; }
+is_closed_to_new() { is_refused 7 'Connection refused' on 1 curl -sv -g --max-time 5 "http://[fd99::$1]:8080/"; }
+advertised_edges() {
+  operator endpoints list --org dev --project net --app shop --env prod --json |
+    jq -r '[.. | strings | capture("fd99:[0:]*:(?<host>[0-9]+)").host] | unique | join(" ")'
+}
 
 step_explained() {
   # P12: the function says what the packets did.
@@ -210,12 +222,14 @@ step_policies() {
   other=$(instances other | cut -f1)
   id=$(operator network-policies create --from other --port 8080 --org dev --project net --app shop --env prod --json | jq -r .receipt.ids.network_policy)
   expect_within 10 fetch other "$other" web.prod.shop.dev.vt.internal
+  expect_within 10 connect other "$other" "$(first_ipv6)" 8080
+  expect_within 10 connect other "$other" "$(first_ipv4)" 8080
   expect_exit 0 operator explain-path "$other" "$(first)" 8080 --org dev
   expect_text "$work/out" 'allowed by p8'
   operator network-policies delete "$id" --org dev --project net --app shop --env prod --yes >/dev/null
-  expect_within 10 is_closed "$other"
+  expect_within 10 is_dropped other "$other" "$(first_ipv6)" 8080
+  expect_within 10 connect prod "$(second)" "$(first_ipv6)" 8080
 }
-is_closed() { ! fetch other "$1" "[$(instances prod | sed -n 1p | cut -f4)]"; }
 
 # Host 1 is the outside, too.
 outside=2001:db8::1
@@ -224,7 +238,7 @@ step_egress() {
   local n target=(--org dev --project net --app shop --env prod)
   on 1 ip -6 addr replace $outside/128 dev lo
   for n in "${nodes[@]}"; do on "$n" ip -6 route replace 2001:db8::/64 via fd99::1; done
-  on 1 python3 -m http.server 8099 --bind $outside --directory e2e/network >"$home/outside.log" 2>&1 &
+  start_background outside 1 python3 -m http.server 8099 --bind $outside --directory e2e/network
   expect_within 10 goes_out
   operator egress set none "${target[@]}" >/dev/null
   expect_within 10 stays_in
@@ -233,9 +247,10 @@ step_egress() {
   operator egress set list --allow '[2001:db8::/64]:443' "${target[@]}" >/dev/null
   expect_within 10 stays_in
   operator egress set internet "${target[@]}" >/dev/null
+  expect_within 10 goes_out
 }
 goes_out() { prints schema_version run_in prod "$(first)" busybox timeout 3 wget -q -O - "http://[$outside]:8099/vt.toml"; }
-stays_in() { ! goes_out; }
+stays_in() { is_dropped prod "$(first)" $outside 8099; }
 
 # Gives the nodes an IPv4 uplink, then takes it away. Host 1 has the outside addresses and answers for their names.
 step_egress_ipv4() {
@@ -243,28 +258,28 @@ step_egress_ipv4() {
   on 1 ip addr replace 198.51.100.1/24 dev eth0
   on 1 ip addr replace 192.168.50.1/32 dev lo
   for n in "${nodes[@]}"; do
-    on "$n" ip addr replace "198.51.100.$n/24" dev eth0
+    on "$n" ip addr replace "198.51.100.$n/24" dev "$(uplink "$n")"
     on "$n" ip route replace default via 198.51.100.1
   done
   dns_record a four.test 198.51.100.1
   dns_record a dual.test 198.51.100.1
   dns_record aaaa dual.test $outside
-  on 1 python3 -m http.server 8098 --bind :: --directory e2e/network >"$home/outside4.log" 2>&1 &
+  start_background outside4 1 python3 -m http.server 8098 --bind :: --directory e2e/network
   for server in 198.51.100.1 '[64:ff9b::198.51.100.1]' four.test dual.test; do expect_within 45 reaches "$server"; done
   # The name's own IPv6 address is unreachable from such a node.
   expect_within 45 prints 64:ff9b::c633:6401 run_in prod "$(first)" busybox nslookup -type=aaaa dual.test
-  ! reaches 192.168.50.1 || fail "a private address is open"
+  expect_refusal 1 'nc: timed out' connect prod "$(first)" 192.168.50.1 8098
   operator config set 'network.allowed_private_ranges=["192.168.50.0/24"]' >/dev/null
   expect_within 15 reaches 192.168.50.1
   operator egress set list --allow 192.168.50.1:8098 "${target[@]}" >/dev/null
-  expect_within 15 misses 198.51.100.1
+  expect_within 15 is_refused 1 'nc: .*Connection refused' connect prod "$(first)" 198.51.100.1 8098
   reaches 192.168.50.1 || fail "a listed IPv4 destination is closed"
   operator egress set internet --no-ipv4 "${target[@]}" >/dev/null
-  expect_within 15 misses 192.168.50.1
+  expect_within 15 is_dropped prod "$(first)" 192.168.50.1 8098
   operator egress set internet "${target[@]}" >/dev/null
   for n in "${nodes[@]}"; do
     on "$n" ip route del default
-    on "$n" ip addr del "198.51.100.$n/24" dev eth0
+    on "$n" ip addr del "198.51.100.$n/24" dev "$(uplink "$n")"
     on "$n" ip -6 route replace default via fd99::1
   done
   expect_within 45 prints '^100\.64\.8\.' ipv4_of prod "$(first)" dual.test
@@ -272,7 +287,6 @@ step_egress_ipv4() {
   for n in "${nodes[@]}"; do on "$n" ip -6 route del default; done
 }
 reaches() { prints schema_version run_in prod "$(first)" busybox timeout 3 wget -q -O - "http://$1:8098/vt.toml"; }
-misses() { ! reaches "$1"; }
 ipv4_of() { run_in "$1" "$2" busybox nslookup -type=a "$3" | sed -n 's/^Address: \([0-9.]*\)\r\?$/\1/p' | head -1; } # ENV INSTANCE NAME
 
 step_ipv4() {
@@ -291,27 +305,33 @@ step_ipv4() {
   expect_within 20 is_silent_at 2 "$address"
 }
 answers_at() { prints 'hello from vt' on "$1" curl -sf --max-time 5 "http://$2:8081/"; }
-is_silent_at() { ! answers_at "$1" "$2"; }
+is_silent_at() { is_refused 7 'Connection refused' on "$1" curl -sv --max-time 5 "http://$2:8081/"; }
 
 step_networks() {
   # S1, S2: VMs on different nodes reach each other in their network, also over IPv4, and nobody in one with the same addresses.
   local vm network
   for network in red blue; do operator networks create $network --cidr6 fd55::/64 --cidr4 10.9.0.0/24 >/dev/null; done
-  for vm in red-1 red-2 blue-3; do
+  for vm in red-1 red-2 blue-3 blue-4; do
     operator vms create $vm --image "$registry/dev/hello:1" --memory 128Mi --disk 512Mi >/dev/null
     operator networks join ${vm%-*} $vm --ipv6 fd55::${vm#*-} --ipv4 10.9.0.${vm#*-} >/dev/null
     operator vms start $vm >/dev/null
   done
-  for vm in red-1 red-2 blue-3; do operator wait vm $vm --for running --wait-timeout 5m >/dev/null; done
+  for vm in red-1 red-2 blue-3 blue-4; do operator wait vm $vm --for running --wait-timeout 5m >/dev/null; done
   [ "$(home_of red-1)" != "$(home_of red-2)" ] || fail "both VMs are on one node"
   expect_within 20 reads red-1 '[fd55::2]'
   reads red-2 10.9.0.1 || fail "no IPv4 in the network"
-  ! reads red-1 '[fd55::3]' || fail "a VM of another network answers"
-  ! reads blue-3 10.9.0.1 || fail "a VM of another network answers"
+  # Each source and each target below is connected to its own network, in the family of the probe.
+  expect_within 20 reads blue-4 '[fd55::3]'
+  expect_within 20 reads blue-3 10.9.0.4
+  expect_exit 0 connect_vm red-1 fd55::2
+  expect_refusal 1 'nc: .*No route to host' connect_vm red-1 fd55::3
+  expect_refusal 1 'nc: .*No route to host' connect_vm blue-3 10.9.0.1
   expect_exit 5 operator networks delete red --yes
-  for vm in red-1 red-2 blue-3; do operator vms delete $vm --force --yes >/dev/null; done
+  for vm in red-1 red-2 blue-3 blue-4; do operator vms delete $vm --force --yes >/dev/null; done
   for network in red blue; do operator networks delete $network --yes >/dev/null; done
 }
+# The timeout is longer than the 3 s after which neighbour discovery and ARP fail.
+connect_vm() { operator vms console "$1" --no-tty -- busybox nc -w 15 "$2" 8080 -e /bin/true; }
 home_of() { operator vms describe "$1" --events 0 --json | jq -er .item.node_id; }
 reads() { prints 'hello from vt' operator vms console "$1" --no-tty -- busybox timeout 3 wget -q -O - "http://$2:8080/"; }
 
@@ -320,7 +340,7 @@ step_reasons() {
   local n target=(--org dev --project net --app shop --env other)
   operator routes create --kind tcp_raw --port 8090 --process web --target-port http --ipv4 also "${target[@]}" >/dev/null
   expect_within 30 has_reason :8090 ipv4_not_enabled
-  for n in "${edges[@]}"; do on "$n" socat TCP6-LISTEN:8091,fork /dev/null 2>>"$home/socat.log" & done
+  for n in "${edges[@]}"; do start_background "socat-$n" "$n" socat TCP6-LISTEN:8091,fork /dev/null; done
   sleep 1
   operator routes create --kind tcp_raw --port 8091 --process web --target-port http "${target[@]}" >/dev/null
   expect_within 30 has_reason :8091 bind_failed
@@ -338,7 +358,7 @@ has_reason() { # ENDPOINT REASON
     [ "$(jq -r .item.reason_code "$home/endpoint.json")" = "$2" ] && say "   $2: $(jq -r .item.detail "$home/endpoint.json")"
 }
 
-overlay_of() { operator nodes list --json | jq -r --arg n "node-$1" '.items[] | select(.name == $n) | .overlay_ipv6'; }
+overlay_of() { api /v1/nodes | jq -r --arg n "node-$1" '.items[] | select(.name == $n) | .overlay_ipv6'; }
 # stream A B SECONDS: an open connection between two hosts over the overlay; prints its longest pause in ms, fails if it ends.
 stream() {
   local to
@@ -346,7 +366,7 @@ stream() {
   on "$2" timeout $(($3 + 10)) python3 e2e/network/stream.py echo "$to" 7900 2>>"$home/stream.log" &
   on "$1" python3 e2e/network/stream.py talk "$to" 7900 "$3" 2>>"$home/stream.log"
 }
-generation() { [ "$(operator nodes list --json | jq -r --arg n "node-$1" '.items[] | select(.name == $n) | .overlay_key_generation')" = "$2" ]; }
+generation() { [ "$(api /v1/nodes | jq -r --arg n "node-$1" '.items[] | select(.name == $n) | .overlay_key_generation')" = "$2" ]; }
 
 step_rotate() {
   # O12: another key under an open connection, which goes on.
@@ -362,7 +382,8 @@ step_rotate() {
   [ "$(cat "$home/pause")" -lt 10000 ] || fail "the connection stood still for too long"
   [ "$(on 2 wg show "vtw${tag}2" public-key)" != "$before" ] || fail "the key is the old one"
   [ "$(stat -c %a "$home/agent-2/wg.key")" = 600 ] || fail "the overlay's private key may be read by others (O2)"
-  ! grep -rqF -f "$home/agent-2/wg.key" "$home"/*.log || fail "the private key is in a log (O2)"
+  [ -s "$home/agent-2/wg.key" ] || fail "the overlay's private key is empty"
+  expect_no_match -lF -f "$home/agent-2/wg.key" "$home"/*.log
   expect_within 30 all_up
 }
 
@@ -375,18 +396,21 @@ step_rotate_offline() {
   operator nodes rotate-key node-3 >/dev/null
   expect_within 60 generation 3 2
   expect_within 30 is_deaf_to 4 "$to"
+  expect_within 30 hears 4 "$(overlay_of 2)"
+  expect_within 30 hears 2 "$to"
   start_agent 4
   expect_within 90 hears 4 "$to"
   expect_within 60 all_up
 }
-is_deaf_to() { ! hears "$1" "$2"; }
+is_deaf_to() { is_refused 1 '1 packets transmitted, 0 received' on "$1" ping -6 -c 1 -W 1 "$2"; }
 
 step_relay() {
   # O11: two nodes that are cut off from each other go on by the third.
   local began=$SECONDS to
   to=$(overlay_of 3)
+  expect_within 10 hears 2 "$to"
   cut_between 2 3
-  ! hears 2 "$to" || fail "nodes 2 and 3 still reach each other"
+  is_deaf_to 2 "$to" || fail "nodes 2 and 3 still reach each other"
   expect_within 100 hears 2 "$to"
   say "   reached by the third node after $((SECONDS - began)) s"
   operator overlay matrix --json | jq -e '[.items[].peers[] | select(.via == "node-4")] | length == 2' >/dev/null || fail "the matrix does not say who relays"
@@ -398,8 +422,9 @@ hears() { on "$1" ping -6 -c 1 -W 1 "$2" >/dev/null; }
 
 # reach N: this host reaches every node's overlay address.
 reach() {
-  local to
-  for to in $(operator nodes list --json | jq -r '.items[].overlay_ipv6'); do
+  local to addresses
+  addresses=$(api /v1/nodes | jq -er '.items[].overlay_ipv6') || return 1
+  for to in $addresses; do
     on "$1" ping -6 -c 1 -W 1 "$to" >/dev/null || return 1
   done
 }
@@ -453,7 +478,7 @@ step_node_gone() {
   { ip netns pids "$(host $victim)"; vm_pids $victim; } | sort -u | while read -r pid; do kill -9 "$pid"; done
   ip -n "$(host $victim)" link set eth0 down
   began=$SECONDS
-  until prints offline operator nodes describe node-$victim --json; do
+  until prints '"health": ?"offline"' api "/v1/nodes/$(node_id $victim)"; do
     [ $((SECONDS - began)) -lt 150 ] || fail "the node was not found to be offline"
     sleep 1
   done

@@ -10,6 +10,7 @@ source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
 source e2e/lib/browser.sh
 source e2e/lib/sleep.sh
+source e2e/lib/vms.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-sleep}
 hosts_count=3
 nodes=(2 3)
@@ -20,11 +21,14 @@ export VT_APP=shop
 all_steps() { printf '%s\n' up deploy edge instance busy race without_server console pool container delete; }
 
 # of PROCESS FILTER: applies a jq filter to its ready instance.
-of() { operator instances list --json | jq -er --arg name "$1" ".items[] | select(.process_type == \$name and .status == \"ready\") | $2"; }
-is() { of "$@" >/dev/null || { sleep 1 && false; }; }
+of() { api "$(env_path "$VT_APP" prod)/instances" | jq -er --arg name "$1" ".items[] | select(.process_type == \$name and .status == \"ready\") | $2"; }
+is() { of "$@" >/dev/null; }
 inside() { operator exec --process "$1" -- sh -c "$2" </dev/null; }
 all_asleep() { expect_within 120 no_vms 2; }
-no_containers() { [[ $(on 3 ip -o link show type veth) != *'alias vt node_'* ]]; }
+no_containers() {
+  local links
+  links=$(on 3 ip -o link show type veth) && [[ $links != *'alias vt node_'* ]]
+}
 logged() { grep -c "$1" "$home/agent-2.log" || true; }
 
 step_up() { sleep_cluster_up; }
@@ -36,13 +40,15 @@ step_deploy() {
   } | deploy shop
   all_asleep
   expect_within 30 is web '.sleep.state == "sleeping"'
-  ! grep -rq 'hello:x:1000' "$home/agent-2/sleep" || fail "guest memory is on disk in plain text"
+  [ -n "$(find "$home/agent-2/sleep" -type f -size +1M)" ] || fail "no guest memory is on disk"
+  expect_no_match -rl 'hello:x:1000' "$home/agent-2/sleep"
 }
 
 step_edge() {
   local version
   version=$(of web .resource_version)
-  fetch web >/dev/null
+  expect_exit 0 fetch web
+  expect_text "$work/out" 'hello:x:1000'
   all_asleep
   on 1 curl -fsSg --max-time 90 'http://[fd99::2]:7000/passwd' >/dev/null
   expect_within 30 is web '.sleep | .wakes >= 2 and .state == "sleeping" and (.last_wake.cold | not)'
@@ -134,7 +140,8 @@ step_container() {
   done
   expect_within 30 is notes '.restart_count == 0 and .sleep.last_wake.cold and .sleep.state == "sleeping"'
   show 0 status
-  expect_exit 124 operator exec --app shop --process web -- sh -c "busybox timeout 4 wget -q 'http://[$(of notes .overlay_ipv6)]:8080/' || exit 124"
+  expect_exit 0 operator exec --app shop --process web -- busybox nslookup -type=aaaa web.prod.shop.dev.vt.internal
+  expect_refusal 1 'nc: timed out' operator exec --app shop --process web -- busybox nc -w 4 "$(of notes .overlay_ipv6)" 8080 -e /bin/true
   is notes '.sleep.last_wake.cause.source == "edge"' || fail "another environment woke the instance"
   expect_equal "$(inside notes 'cat /data/note')" kept "the volume's content"
 }
@@ -142,7 +149,10 @@ step_container() {
 step_delete() {
   show 0 scale web=0 api=0 docs=0 blog=0 --yes --wait
   all_asleep
-  expect_equal "$(find "$home/agent-2/sleep" "$run/2/secrets/sleep" -type f)$(on 2 ip -6 route show metric 1)" '' "saved states and routes"
+  expect_exit 0 find "$home/agent-2/sleep" "$run/2/secrets/sleep" -type f
+  expect_no_text "$work/out" .
+  expect_exit 0 on 2 ip -6 route show metric 1
+  expect_no_text "$work/out" .
   show 0 cluster verify
 }
 

@@ -5,25 +5,17 @@
 # e2e/stacks.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-source e2e/lib/services.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-stacks}
-hosts_count=5
+source e2e/lib/lab.sh
+use_lab vms
 nodes=(2 3)
 edges=(2)
 client_host=4
-services_host=5
-hosts_ipv4=yes
-nodes_begin stacks
 [ "${VT_E2E_DRIVER:-}" != container ] || agent_flags=(--driver container --allow-weak-isolation)
 
 export VT_ORG=dev
 # The builder and Podman keep their images with the run. No Docker daemon listens at that socket.
 export CONTAINERS_STORAGE_CONF=$home/storage.conf DOCKER_HOST=unix://$home/no-docker.sock
-domain=shop.example.test
+domain=store.example.test
 private=registry.example.test:5000
 password=c0mp0se-p4ssw0rd
 images=$PWD/guest/build/samples/images
@@ -32,21 +24,16 @@ exported=$home/export
 
 all_steps() { printf '%s\n' up launch restarts export without_vt empty_cluster apply drift settings prune; }
 
-# show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see.
-show() {
-  say "   \$ vt ${*:2}"
-  expect_exit "$1" operator "${@:2}"
-  cat "$work/err" "$work/out" | tee "$work/all" | sed 's/^/     /' >&2
-}
 fetch() { on "$client_host" curl -sS --max-time 30 --cacert "$home/services/pebble-root.pem" "$@"; }
 instance() { operator instances list "${shop[@]}" --json | jq -er ".items[] | select(.process_type == \"$1\" and .status == \"ready\") | .id"; }
 counts_are() { prints "\"visits\":$1,\"hits\":$1}" fetch "https://$domain/"; }
+expect_empty_list() {
+  expect_exit 0 operator "$@" --format ids
+  expect_no_text "$work/out" .
+}
 
-start_cluster() {
-  start_server
-  expect_within 300 serves
-  join_all
-  operator config set acme.directory=https://acme.example.test:14000/dir "acme.trusted_ca=$(cat "$home/services/ca.pem")" >/dev/null
+prepare_cluster() {
+  join_machines
   operator registries allow $private >/dev/null
   operator registries login $private --username ci --password-stdin --ca-file "$home/services/ca.pem" <<<"$registry_password" >/dev/null
 }
@@ -54,12 +41,8 @@ start_cluster() {
 # PostgreSQL comes from a private registry, nginx and Redis from the built-in one, and the app is built.
 step_up() {
   samples/images/build.sh nginx redis node stock_db >"$home/images.log" 2>&1 || fail "the images could not be built"
-  hosts_up
-  start_dns
-  start_pebble
-  start_private_registry
   dns_record aaaa $domain fd99::2
-  start_cluster
+  prepare_cluster
   printf '[storage]\ndriver = "overlay"\ngraphroot = "%s"\nrunroot = "%s"\n[storage.options.overlay]\nskip_mount_home = "true"\n' \
     "$home/containers" "$run/containers" >"$home/storage.conf"
   skopeo copy --quiet "oci:$images:node" containers-storage:localhost/node:18
@@ -81,7 +64,7 @@ step_launch() {
   (
     cd "$home/shop"
     show 0 launch --hostname $domain
-    ! grep $password vt.toml "$work/all" || fail "the password was written or printed"
+    expect_no_match $password vt.toml "$work/all"
     show 0 deploy --wait --wait-timeout 10m
   )
   expect_text "$work/all" "https://$domain"
@@ -105,20 +88,20 @@ step_restarts() {
   expect_equal "$(instance proxy)" "$proxy" "the instance of nginx"
 }
 
-api() { on "$client_host" curl -sS --fail-with-body -g --max-time 30 --cacert "$home/server/ca.pem" -H 'Content-Type: application/json' "$@"; }
+post() { on "$client_host" curl -sS --fail-with-body -g --max-time 30 --cacert "$home/server/ca.pem" -H 'Content-Type: application/json' "$@"; }
 
 # Signs the client in again, and approves that as a user does in the console.
-sign_in() {
+sign_in_with_approval() {
   local link csrf login console=(--cookie "$home/cookies" --cookie-jar "$home/cookies" -H "Origin: $api_urls")
   local password='correct horse battery'
   link=$(operator users invite owner@example.com --json | jq -er '.. | .link? | strings')
-  jq -n --arg token "${link#*#}" --arg password "$password" '{$token, $password}' | api -d @- -o /dev/null "$api_urls/v1/auth/invitations/accept"
-  csrf=$(jq -n --arg password "$password" '{email: "owner@example.com", $password}' | api "${console[@]}" -d @- "$api_urls/v1/auth/login" | jq -er .csrf_token)
+  jq -n --arg token "${link#*#}" --arg password "$password" '{$token, $password}' | post -d @- -o /dev/null "$api_urls/v1/auth/invitations/accept"
+  csrf=$(jq -n --arg password "$password" '{email: "owner@example.com", $password}' | post "${console[@]}" -d @- "$api_urls/v1/auth/login" | jq -er .csrf_token)
   operator auth login --no-browser >"$home/login" 2>&1 </dev/null &
   login=$!
   expect_within 30 grep -qE '[A-Z]{4}-[A-Z]{4}' "$home/login"
   grep -m 1 -oE '[A-Z]{4}-[A-Z]{4}' "$home/login" | jq -Rn '{user_code: input, decision: "approve"}' |
-    api "${console[@]}" -H "X-CSRF-Token: $csrf" -H "Idempotency-Key: approve-$login" -d @- -o /dev/null "$api_urls/v1/auth/device/decide"
+    post "${console[@]}" -H "X-CSRF-Token: $csrf" -H "Idempotency-Key: approve-$login" -d @- -o /dev/null "$api_urls/v1/auth/device/decide"
   wait $login || fail "the sign-in failed: $(cat "$home/login")"
 }
 
@@ -129,7 +112,7 @@ step_export() {
   expect_exit 0 fetch -X POST "https://$domain/"
   show 3 export "$exported" --project default --with-secrets
   expect_text "$work/all" step_up_required
-  sign_in
+  sign_in_with_approval
   show 0 export "$exported" --project default --with-secrets
   expect_text "$work/all" "image $private/library/postgres was not copied"
   expect_equal "$(stat -c %a "$exported")" 700 "the mode of the export"
@@ -138,7 +121,7 @@ step_export() {
   expect_exit 0 operator audit query --json
   expect_text "$work/out" 'secrets\.export'
   expect_text "$work/out" 'snapshot\.download'
-  expect_equal "$(operator volumes snapshots list --volume shop-prod-db-data --format ids)" '' "the snapshots that are left"
+  expect_empty_list volumes snapshots list --volume shop-prod-db-data
   counts_are 2 || fail "the app does not answer after the export"
   show 0 plan "$exported" --prune --exit-code
 }
@@ -156,16 +139,13 @@ step_without_vt() {
 }
 
 step_empty_cluster() {
-  local n
-  for n in edge-2 agent-2 agent-3 server; do stop_role TERM $n; done
-  for n in "${nodes[@]}"; do stop_vms "$n"; done
-  rm -rf --one-file-system "$home"/{server,client,edge-2,agent-2,agent-3} "$run"/{2,3}
-  start_cluster
+  replace_cluster
+  prepare_cluster
 }
 
 step_apply() {
   show 10 plan "$exported" --exit-code
-  expect_equal "$(operator projects list --format ids)" '' "the projects after a plan"
+  expect_empty_list projects list
   show 0 apply "$exported" --wait --wait-timeout 10m
   expect_within 120 counts_are 0
   expect_within 30 prints '"visits":0' fetch -g 'http://[fd99::2]:8081/'
@@ -232,10 +212,11 @@ step_prune() {
   show 0 apply "$home/blog.toml" --prune --yes
   expect_text "$work/all" 'volume +shop-prod-db-data'
   expect_equal "$(operator apps list --project default --json | jq -r '.items[].name')" blog "the apps after the prune"
-  expect_equal "$(operator volumes list --format ids)" '' "the volumes after the prune"
-  expect_within 60 unreachable
+  expect_empty_list volumes list
+  # An edge without HTTP routes closes the port, and continues to run.
+  expect_within 60 is_refused 7 'Connection refused' fetch --verbose "https://$domain/"
+  expect_exit 0 fetch --fail -g 'http://[fd99::2]:9090/metrics'
   show 0 plan "$home/blog.toml" --prune --exit-code
 }
-unreachable() { ! fetch --fail -o /dev/null "https://$domain/" 2>/dev/null; }
 
 run_steps stacks "$@"

@@ -5,19 +5,11 @@
 # e2e/stock.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-source e2e/lib/services.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-stock}
-hosts_count=5
+source e2e/lib/lab.sh
+use_lab vms
 nodes=(2 3)
 edges=(2 3)
 client_host=4
-services_host=5
-hosts_ipv4=yes
-nodes_begin stock
 
 export VT_ORG=dev VT_PROJECT=stock VT_ENV=prod
 domain=shop.example.test
@@ -37,14 +29,7 @@ deploy_web() {
 step_up() {
   samples/images/build.sh stock_db stock_web nginx >"$home/images.log" 2>&1 &
   local images=$!
-  hosts_up
-  start_dns
-  start_pebble
-  start_private_registry
-  start_server
-  expect_within 300 serves
-  join_all
-  operator config set acme.directory=https://acme.example.test:14000/dir "acme.trusted_ca=$(cat "$home/services/ca.pem")" >/dev/null
+  join_machines
   operator projects create stock >/dev/null
   local app
   for app in db web; do
@@ -134,7 +119,7 @@ step_rollout() {
     fail "requests failed, or the load did not span the deploy and the renewal"
 }
 old_instances_stopped() {
-  operator instances list --app web --json | jq -e '[.items[] | select(.process_type == "web" and .status != "stopped")] | length == 2' >/dev/null
+  api "$(env_path web prod)/instances" | jq -e '[.items[] | select(.process_type == "web" and .status != "stopped")] | length == 2' >/dev/null
 }
 
 status_of() { fetch -o /dev/null -w '%{http_code} %{redirect_url}' "$@"; }
@@ -202,6 +187,8 @@ TOML
   show 0 deploy --app web --manifest "$home/web.toml" --image "$web_image" --allow-destructive --yes --wait --wait-timeout 10m
 }
 
+report_succeeded() { api "$(env_path web prod)/tasks" | jq -e '.items | any(.process_type == "report" and .status == "succeeded")' >/dev/null; }
+
 step_tasks() {
   cat >>"$home/web.toml" <<'TOML'
 [processes.report]
@@ -215,7 +202,9 @@ TOML
   # shellcheck disable=SC2016 # the task's shell expands it
   show 7 run --app web -- sh -c 'echo "user $(id -un), ${#DATABASE_URL} bytes"; exit 7'
   expect_text "$work/out" '^user www-data, 77 bytes$'
-  expect_within 180 prints succeeded operator tasks list --app web --process report
+  expect_within 180 report_succeeded
+  show 0 tasks list --app web --process report
+  expect_text "$work/out" succeeded
   show 0 status --app web
   expect_text "$work/out" "https://$domain"
   # The image's SIGINT is a fast shutdown; SIGTERM would be logged as a smart one.
@@ -254,7 +243,7 @@ step_compose() {
   dns_record aaaa $host fd99::2
   dns_record a $host 192.0.2.3
   show 0 launch --dir "$home/stack" --hostname $host
-  ! grep p4ssw0rd "$home/stack/vt.toml" "$work/all" || fail "the password was written or printed"
+  expect_no_match p4ssw0rd "$home/stack/vt.toml" "$work/all"
   expect_text "$home/stack/vt.toml" '^command = \["/bin/sh", "-c", "pg_isready"\]$'
   deploy_stack 0
   expect_within 120 prints '"greeting": "from .env".*"visits": 1' fetch "https://$host/visit"

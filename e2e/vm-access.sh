@@ -6,31 +6,23 @@
 # e2e/vm-access.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-access}
-hosts_count=3
+use_lab network
 nodes=(2 3)
 edges=(2)
-agent_flags=(--metrics-listen 127.0.0.1:9101)
-nodes_begin vm-access
-edge_flags=(--pid-file "$home/serving-edge")
+edge_flags=(--pid-file "$run/serving-edge")
 export VT_ORG=dev VT_PROJECT=it VT_APP=machines VT_ENV=prod
 image=$registry/dev/lan:1
 
-all_steps() { printf '%s\n' up lan routes usage failure console live firewall edge drain delete; }
+all_steps() { printf '%s\n' up lan routes usage failure console live firewall edge drain delete restore_hosts; }
 
-vm() { operator vms describe web --events 0 --json | jq -er ".item.$1"; }
-node_id() { operator nodes list --json | jq -er ".items[] | select(.name == \"node-$1\") | .id"; }
+vm() { vm_field web ".$1"; }
 inside() { operator vms console web --no-tty -- sh -c "$1" </dev/null; }
 # slowly COMMAND...: for polling with the client, which costs a JVM start each time.
 slowly() { "$@" || { sleep 2 && false; }; }
-explains() { operator placement explain "vm/$1" --json | grep -q "$2"; }
 snapshot_sums() { (cd "$home/agent-$1/volumes/snapshots" && find . -type f -exec cksum {} + | sort); }
-has_no_disk() { [ -z "$(find "$home/agent-$1/volumes" -path '*vm_*')" ]; }
+has_no_disk() { has_no_files "$home/agent-$1/volumes" -path '*vm_*'; }
 
 # operation EXIT_CODE COMMAND...: starts an operation and waits for its result.
 operation() {
@@ -44,7 +36,7 @@ on_lan() { [ -s "$home/leases" ] && hello "http://$(lease):8080/"; }
 on_routes() {
   hello 'http://[fd99::2]:7000/' &&
     hello --insecure --resolve 'tls.example.com:8443:[fd99::2]' https://tls.example.com:8443/ &&
-    hello --cacert "$home/ca.pem" --resolve 'web.apps.internal:443:[fd99::2]' https://web.apps.internal/
+    hello --cacert "$home/routes-ca.pem" --resolve 'web.apps.internal:443:[fd99::2]' https://web.apps.internal/
 }
 
 # The sample's HTTP and TLS server, with busybox's DHCP client on the second interface.
@@ -65,17 +57,12 @@ build_image() {
 # On node 2, lan0 is the bridge that has the host's own address. Node 3 gets its lan0 later.
 step_up() {
   build_image
-  hosts_up
-  on 2 sh -ec 'ip link add lan0 type bridge; ip addr flush dev eth0; ip link set eth0 master lan0
-    ip addr add fd99::2/64 dev lan0 nodad; ip link set lan0 up'
   on 1 ip addr add 192.0.2.1/24 dev eth0
   on 1 dnsmasq --conf-file=/dev/null --port=0 --interface=eth0 --user=root --no-ping --dhcp-range=192.0.2.100,192.0.2.150,1h \
     --dhcp-leasefile="$home/leases" --pid-file="$home/dnsmasq.pid" --log-facility="$home/dnsmasq.log"
-  start_server
-  expect_within 300 serves
-  join_all
+  join_machines
   operator image push "$work/layout" "$image" >/dev/null 2>&1
-  operator certs ca >"$home/ca.pem"
+  operator certs ca >"$home/routes-ca.pem"
 }
 
 step_lan() {
@@ -101,12 +88,17 @@ step_lan() {
 }
 
 step_routes() {
+  local address
   operator projects create it >/dev/null
   operator apps create machines >/dev/null
   operator envs create prod >/dev/null
   show 0 routes create --kind tcp_raw --port 7000 --vm web --target-port 8080 --wait
   expect_within 30 hello 'http://[fd99::2]:7000/'
-  ! on 3 curl -skg --max-time 3 "https://[$(vm overlay_ipv6)]:8443/" || fail "another host reaches a port without a route"
+  # Another node reaches only the port with a route. The VM's own node shows that the other port is open.
+  address=$(vm overlay_ipv6)
+  expect_within 30 prints 'hello from vt' on 3 curl -sfg --max-time 3 "http://[$address]:8080/"
+  expect_within 30 prints 'hello from vt' on 2 curl -sfkg --max-time 10 "https://[$address]:8443/"
+  expect_refusal 1 'nc: timed out' on 3 busybox nc -w 3 "$address" 8443 -e /bin/true
   show 0 routes create --kind tls_passthrough --hostname tls.example.com --port 8443 --vm web --target-port 8443 --wait
   show 0 routes create --kind http --hostname web.apps.internal --vm web --target-port 8080 --wait
   expect_within 60 on_routes
@@ -128,7 +120,10 @@ step_usage() {
 }
 
 in_agent() { nsenter --mount --target "$(cat "$home/agent-$1.pid")" "${@:2}"; }
-node_3_fits() { ! explains web network_unavailable; }
+node_3_fits() {
+  local explanation
+  explanation=$(operator placement explain vm/web --json) && [[ $explanation != *network_unavailable* ]]
+}
 
 # The target runs out of space while it receives the snapshots.
 step_failure() {
@@ -185,16 +180,21 @@ step_live() {
 }
 
 # repairs NODE: the parts of its network that the agent has restored.
-repairs() { on "$1" curl -sf --max-time 10 http://127.0.0.1:9101/metrics | sed -nE 's/^vt_agent_network_repairs_total.part="(.*)". [1-9].*/\1/p' | xargs; }
-has_repaired() { [ "$(repairs "$1")" = "$2" ]; }
+repairs() { on "$1" curl -sfg --max-time 10 'http://[::1]:8450/metrics' | sed -nE 's/^vt_agent_network_repairs_total.part="(.*)". [1-9].*/\1/p' | xargs; }
+has_repaired() {
+  local parts
+  parts=$(repairs "$1") && [ "$parts" = "$2" ]
+}
 doctor_reports() { operator doctor --problems >"$work/doctor" 2>&1 || true; grep -A1 "$1" "$work/doctor" >&2; }
 
 # After the migration the VM is on node 3, where its LAN frames pass through rules of the netdev table.
 step_firewall() {
-  local pids began n=3
+  local pids began node n=3
   [ "$(vm node_id)" = "$(node_id 3)" ] || n=2
   pids=$(vm_pids $n)
-  expect_equal "$(repairs 2)$(repairs 3)" "" "the repairs on hosts that only vt has changed"
+  for node in "${nodes[@]}"; do
+    has_repaired "$node" '' || fail "node $node has no metrics, or reports repairs although only vt has changed its host: $(repairs "$node")"
+  done
   began=$SECONDS
   on $n nft flush ruleset
   expect_within 60 has_repaired $n 'anti_spoofing packet_filter'
@@ -210,7 +210,7 @@ step_firewall() {
   start_agent $n
   expect_within 180 has_repaired $n anti_spoofing
   expect_within 30 on_lan
-  expect_within 120 slowly online 2
+  expect_within 120 online 2
   expect_equal "$(vm_pids $n)" "$pids" "the VM's processes"
 }
 
@@ -234,16 +234,23 @@ step_drain() {
   stop_vm
   show 0 nodes drain node-3 --yes --wait
   expect_equal "$(vm node_id)" "$(node_id 2)" "the VM's node"
-  expect_equal "$(on 3 ip -o link show type macvlan)" "" "the macvlan devices of the drained node"
+  expect_exit 0 on 3 ip -o link show type macvlan
+  expect_no_text "$work/out" .
   expect_revert second
   expect_within 60 on_routes
 }
 
-has_no_routes() { [ -z "$(operator routes list --format ids)" ]; }
+has_no_routes() { api "$(env_path machines prod)/routes" | jq -e '.items == []' >/dev/null; }
 step_delete() {
   show 0 vms delete web --force --yes
-  expect_within 60 slowly has_no_routes
+  expect_within 60 has_no_routes
   expect_exit 0 operator vms networks delete office --yes
+}
+
+step_restore_hosts() {
+  expect_exit 0 operator nodes activate node-3 --yes
+  on 3 ip link del lan0
+  on 1 ip addr del 192.0.2.1/24 dev eth0
 }
 
 run_steps vm-access "$@"

@@ -4,17 +4,10 @@
 # e2e/vm-import.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-import}
-hosts_count=2
-hosts_ipv4=yes
+use_lab vms
 nodes=(2)
-edges=()
-nodes_begin import
 disks=$home/files
 
 all_steps() { printf '%s\n' up formats refusals url console debian plain_qemu; }
@@ -22,11 +15,11 @@ all_steps() { printf '%s\n' up formats refusals url console debian plain_qemu; }
 sha256() { sha256sum "$1" | cut -d' ' -f1; }
 field() { operator vms describe "$1" --json | jq -er ".item | $2"; }
 blobs() { find "$home/server" -path '*/registry/*' -type f | sort; }
-no_drafts() { [ -z "$(find "$home/agent-2" -path '*/partial/*' -name 'exec_*')" ]; }
+no_drafts() { has_no_files "$home/agent-2" -path '*/partial/*' -name 'exec_*'; }
 
 # small.raw boots by BIOS, and then halts. Its second half is random.
 step_up() {
-  cluster_up
+  join_machines
   mkdir "$disks"
   truncate -s 32M "$disks/small.raw"
   printf 'start=2048, type=83, bootable\n' | sfdisk --quiet "$disks/small.raw"
@@ -94,16 +87,16 @@ step_refusals() {
 # The web server is on the lab's private network.
 step_url() {
   local url='http://[fd99::2]:8080'
-  (exec ip netns exec "$(host 2)" python3 -m http.server --bind fd99::2 --directory "$disks" 8080) >>"$home/web.log" 2>&1 &
-  echo $! >"$home/web.pid"
+  start_background web 2 python3 -m http.server --bind fd99::2 --directory "$disks" 8080
   expect_within 30 on 1 curl -sfgI "$url/small.vhdx" -o /dev/null
   refused 'private address' "$url/small.vhdx?signature=s3cret"
-  ! grep -q '"GET' "$home/web.log" || fail "the server requested a private address"
+  expect_no_text "$home/web.log" '"GET'
   expect_exit 0 operator registries allow '[fd99::2]:8080'
   refused 'status 404' "$url/missing.vhdx?signature=s3cret"
   show 0 vms create fetched --import "$url/small.vhdx?signature=s3cret" --sha256 "$(sha256 "$disks/small.vhdx")"
   operator api GET /v1/disk-imports >"$work/imports"
-  ! grep -q s3cret "$home/server.log" "$work/imports" || fail "the URL's query was revealed"
+  expect_text "$home/web.log" '"GET /small\.vhdx\?signature=s3cret'
+  expect_no_match s3cret "$home/server.log" "$work/imports"
   stop_role TERM web
 }
 
@@ -129,9 +122,8 @@ step_debian() {
   qemu-img convert -O vmdk "$disks/debian.qcow2" "$disks/debian.vmdk"
   ssh-keygen -q -t ed25519 -N '' -f "$home/key"
   printf '#cloud-config\nwrite_files:\n  - {path: /srv/note, content: from user data}\n' >"$disks/user-data"
-  (exec ip netns exec "$(host 1)" dnsmasq --no-daemon --conf-file=/dev/null --port=0 --interface=eth0 --dhcp-range=192.0.2.100,192.0.2.199 \
-    --dhcp-leasefile="$home/leases") >>"$home/dhcp.log" 2>&1 &
-  echo $! >"$home/dhcp.pid"
+  start_background dhcp 1 dnsmasq --no-daemon --conf-file=/dev/null --port=0 --interface=eth0 --dhcp-range=192.0.2.100,192.0.2.199 \
+    --dhcp-leasefile="$home/leases"
 
   show 0 vms create debian --import "$disks/debian.vmdk" --sha256 "$(sha256 "$disks/debian.vmdk")" --memory 1Gi --disk 4Gi \
     --ssh-key "$home/key.pub" --user-data "$disks/user-data"
@@ -154,10 +146,8 @@ step_plain_qemu() {
   local mac
   mac=$(operator vms networks describe office --json | jq -er '.item.vms[0].mac')
   qemu-img check -q "$disks/exported.qcow2"
-  (exec ip netns exec "$(host 1)" qemu-system-x86_64 -m 1024 -display none -serial stdio -bios /usr/share/ovmf/OVMF.fd \
-    -drive "file=$disks/exported.qcow2,if=virtio" -nic "user,model=virtio,restrict=on,mac=$mac,hostfwd=tcp:127.0.0.1:2222-:22") \
-    </dev/null >>"$home/qemu.log" 2>&1 &
-  echo $! >"$home/qemu.pid"
+  start_background qemu 1 qemu-system-x86_64 -m 1024 -display none -serial stdio -bios /usr/share/ovmf/OVMF.fd \
+    -drive "file=$disks/exported.qcow2,if=virtio" -nic "user,model=virtio,restrict=on,mac=$mac,hostfwd=tcp:127.0.0.1:2222-:22" </dev/null
   expect_within 900 guest_prints 'written in vt' 127.0.0.1 2222 'cat note'
   stop_role TERM qemu
 }

@@ -4,28 +4,24 @@
 # e2e/vm-iso.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
+source e2e/lib/lab.sh
 source e2e/lib/browser.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-iso}
-hosts_count=3
+use_lab vms
 nodes=(2 3)
-edges=()
-nodes_begin vm-iso
 secret=only-the-guest-knows
 
 all_steps() { printf '%s\n' up iso install eject user_data freeze; }
 
-# of VM FILTER: applies a jq filter to the VM.
-of() { operator vms describe "$1" --json | jq -er ".item | $2"; }
-is() { of "$@" >/dev/null || { sleep 2 && false; }; }
-printed() { operator vms logs "$1" | grep -c "$2" || true; }
-has_printed() { [ "$(printed "$1" "$2")" -ge "${3:-1}" ] || { sleep 2 && false; }; }
+is() { vm_field "$@" >/dev/null; }
+# printed VM TEXT: the number of lines of its serial console with this text.
+printed() {
+  api "/v1/vms/$(id_of /v1/vms "$1")/logs?tail_lines=200" |
+    jq -e --arg text "$2" '[.items[] | select(.line) | if .encoding then .line | @base64d else .line end | select(contains($text))] | length'
+}
+has_printed() { [ "$(printed "$1" "$2")" -ge "${3:-1}" ]; }
 guest() {
   on 2 ssh -6 -i "$home/key" -o BatchMode=yes -o ConnectTimeout=20 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR \
-    "debian@$(of debian .overlay_ipv6)" "$@" </dev/null || { sleep 5 && false; }
+    "debian@$(vm_field debian .overlay_ipv6)" "$@" </dev/null || { sleep 5 && false; }
 }
 # Takes a snapshot of the Debian VM and prints its consistency.
 snapshot() {
@@ -33,12 +29,7 @@ snapshot() {
   operator vms snapshots list debian --json | jq -er '.items | max_by(.id) | .consistency'
 }
 
-step_up() {
-  local n
-  # As on a systemd host. A tmpfs that the agent mounts itself would end with its mount namespace.
-  for n in "${nodes[@]}"; do mount --mkdir -t tmpfs -o mode=0700 tmpfs "$run/$n/secrets"; done
-  cluster_up
-}
+step_up() { join_machines; }
 
 step_iso() {
   samples/installer/build.sh
@@ -48,6 +39,7 @@ step_iso() {
   expect_within 60 is fresh '.guest_agent == "not_running"'
   # The other node needs the ISO and the user data too.
   show 0 vms migrate fresh --to node-3 --wait
+  compgen -G "$home/agent-3/scratch/*-iso.img" >/dev/null || fail "the target node does not have the ISO"
 }
 
 step_install() {
@@ -67,17 +59,19 @@ step_eject() {
   local before
   before=$(printed fresh 'Booted from the disk')
   is fresh '.iso == null and .status == "running"'
-  ! compgen -G "$home/agent-3/scratch/*-iso.img" >/dev/null || fail "the node still has the ejected ISO"
+  has_no_files "$home/agent-3/scratch" -name '*-iso.img' || fail "the node still has the ejected ISO"
   # The guest ignores the power button.
   show 0 vms stop fresh --grace 1s --wait --yes
   show 0 vms start fresh --wait --yes
   expect_within 120 has_printed fresh 'Booted from the disk' $((before + 1))
+  expect_exit 0 operator vms logs fresh
+  expect_text "$work/out" 'Booted from the disk'
   show 0 vms delete fresh --force --yes
 }
 
 step_user_data() {
   samples/disk/build.sh >&2
-  skopeo_push "$(operator auth tokens create skopeo --format ids)" oci:guest/build/samples/disk:debian dev/debian:12
+  skopeo_push "$(cat "$home/api-token")" oci:guest/build/samples/disk:debian dev/debian:12
   ssh-keygen -q -t ed25519 -N '' -f "$home/key"
   local create=(vms create debian --image "$registry/dev/debian:12" --firmware uefi --ssh-key "$home/key.pub" --memory 1Gi --disk 4Gi --node node-2)
   printf 'password: %s\n' "$secret" >"$home/headless.yaml"
@@ -89,7 +83,9 @@ step_user_data() {
   expect_within 900 is debian '.guest_agent == "responding"'
   expect_within 600 guest grep -qx "$secret" /etc/from-user-data
   show 0 vms describe debian
-  ! grep -rlF "$secret" "$home/server" "$home"/*.log "$home"/agent-2/{plan.json,objects,scratch,logs} || fail "user data is stored in plain text"
+  # The search finds the user data in the node's tmpfs, and in nothing that vt writes to disk.
+  expect_exit 0 grep -rlF "$secret" "$run/2/secrets"
+  expect_no_match -rlF "$secret" "$home/server" "$home"/*.log "$home"/agent-2/{plan.json,objects,scratch,logs}
 }
 
 step_freeze() {

@@ -4,20 +4,13 @@
 # e2e/vms.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
-source scripts/common.sh
-source e2e/lib/assert.sh
-source e2e/lib/hosts.sh
-source e2e/lib/nodes.sh
-hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-vms}
-hosts_count=3
+source e2e/lib/lab.sh
+use_lab network
 nodes=(2 3)
-edges=()
-nodes_begin vms
 
 all_steps() { printf '%s\n' up create disks migrate live killed kernel; }
 
-vm() { operator vms describe machine --events 0 --json | jq -er ".item.$1"; }
-node_id() { operator nodes list --json | jq -er ".items[] | select(.name == \"node-$1\") | .id"; }
+vm() { vm_field machine ".$1"; }
 # The operation that the last command began.
 operation() { sed -nE 's/^ +operation +(op_[0-9a-z]+)$/\1/p' "$work/out"; }
 # operated COMMAND...: begins an operation and waits for its end.
@@ -27,15 +20,7 @@ operated() {
 }
 serves_from() { prints 'hello from vt' on "$1" curl -sf -g --max-time 2 "http://[$(vm overlay_ipv6)]:8080/"; }
 
-# A copy, for other bundles are put beside it.
-built_bundle=$bundle_link
-bundle_link=$home/kernels/vtk-first
-
-step_up() {
-  mkdir "$home/kernels"
-  cp -rL "$built_bundle" "$bundle_link"
-  cluster_up
-}
+step_up() { join_machines; }
 
 step_create() {
   samples/hello/build.sh 1 >&2
@@ -104,7 +89,7 @@ goes_on() { # BOOT_ID
   operator vms console machine --no-tty -- cat /tmp/mine /proc/sys/kernel/random/boot_id /srv/mine >"$work/out" 2>/dev/null &&
     [ "$(cat "$work/out")" = "$(printf 'in memory\n%s\nkept' "$1")" ]
 }
-freed() { [ -z "$(find "$home/agent-$1/volumes/devices" -name 'vm_*')" ]; }
+freed() { has_no_files "$home/agent-$1/volumes/devices" -name 'vm_*'; }
 
 # H1, L3: an agent is killed (-9) while a VM moves, the one that sends or the one that takes, while the disk and memory are copied or when both have
 # the whole. One VM goes on, with its memory and with every write that its guest knew to be on disk.
@@ -153,7 +138,7 @@ killed() { # VICTIM MOMENT
 is_copying() { [ -n "$(find "$run/$1" -path "*/$2/memory")" ]; }
 is_sent() { [ "$(sent_from "$1")" -gt "$sent_before" ]; }
 sent_from() { grep -c 'DiskOperations vm sent' "$home/agent-$1.log" || true; }
-ended() { [ "$(operator operations describe "$1" --json | jq -r .item.status)" != running ]; }
+ended() { api "/v1/operations/$1" | jq -e '.status != "running"' >/dev/null; }
 alone() { [ "$(vmms "$1" "$2")" = 1 ] && [ "$(vmms $((5 - $1)) "$2")" = 0 ] && freed $((5 - $1)); }
 vmms() { # NODE VM: how many processes of the VMM are there
   local pid
@@ -179,7 +164,9 @@ step_kernel() {
   expect_exit 0 operator kernel set-default vtk-good
   expect_within 30 all_say vtk-good .in_use
   step_live # what runs keeps its kernel, also on another node
-  ! is_good || fail "a VM that runs has another kernel"
+  expect_exit 0 operator vms console machine --no-tty -- cat /proc/cmdline
+  expect_text "$work/out" 'panic='
+  expect_no_text "$work/out" vt_bundle=good
   start_again
   expect_within 120 is_good
 
