@@ -11,7 +11,7 @@ use_jdk
 seed=${1:-$(od -An -N6 -tu8 /dev/urandom | tr -d ' ')}
 seconds=${2:-60}
 kinds=${3:-all}
-home=${VT_FAULTS_HOME:-$(mktemp -d /tmp/vt-faults-XXXXXX)}
+home=${VT_FAULTS_HOME:-$(mktemp -d /var/tmp/vt-faults-XXXXXX)}
 chmod 711 "$home"
 gcc -std=c11 -O2 -Wall -Wextra -Werror -fPIC -shared -o "$home/vt-faults.so" simulation/src/main/c/faults.c
 hub=vt-faults-$$

@@ -99,7 +99,7 @@ build_arm64_java() {
 
 step_arm64_java() {
   local built
-  built=$(fixture arm64-java build_arm64_java)
+  built=$(fixture arm64-java build_arm64_java "$(renewed_every 30)")
   ln -sfT "$built/java" "$home/arm64-java"
   expect_exit 0 env JAVA_HOME="$home/arm64-java" VT_JAVA_OPTIONS=-XshowSettings:properties "$client" --help
   expect_text "$work/err" 'os.arch = aarch64'

@@ -126,7 +126,10 @@ build_deb() {
   printf 'vt (%s) unstable; urgency=medium\n\n  * See the Git history.\n\n -- %s  %s\n' \
     "$version" "$(sed -n 's/^Maintainer: //p' $packaging/debian/control)" "$(date -R)" | gzip -9n > "$doc/changelog.gz"
   for script in postinst prerm postrm; do install -m755 $packaging/debian/$script.sh "$root/DEBIAN/$script"; done
-  sed "s/@VERSION@/$version/; s/@INSTALLED_SIZE@/$(du -sk "$root" | cut -f1)/" $packaging/debian/control > "$root/DEBIAN/control"
+  # The Java runtime comes from this machine's JDK, which may need a newer glibc than Debian 12 has.
+  local glibc
+  glibc=$({ echo GLIBC_2.36 && grep -rahoE --include='*.so' 'GLIBC_2\.[0-9]+' "$root"; } | sort -V | tail -n 1)
+  sed "s/@GLIBC@/${glibc#*_}/; s/@VERSION@/$version/; s/@INSTALLED_SIZE@/$(du -sk "$root" | cut -f1)/" $packaging/debian/control > "$root/DEBIAN/control"
   (cd "$root" && find lib usr -type f -print0 | sort -z | xargs -0 md5sum > DEBIAN/md5sums)
   # dpkg-deb would limit modification times to SOURCE_DATE_EPOCH, which invalidates the start-up caches.
   env -u SOURCE_DATE_EPOCH dpkg-deb --root-owner-group -Zgzip -z3 --build "$root" "$out/vt_${version}_amd64.deb" >/dev/null

@@ -14,8 +14,6 @@ source e2e/failover/cluster.sh
 lab_up() {
   hosts_up
   use_name_server
-  # While no journey runs a name server, every lookup must be refused instead of timing out.
-  on "$services_host" sysctl -qw net.ipv6.icmp.ratelimit=0
   raft_servers_up
 }
 

@@ -2,7 +2,8 @@
 # Fresh Debian machines with systemd, as systemd-nspawn containers in the network namespaces of hosts.sh. Needs root and $home.
 
 : "${home:?}" "${hosts_prefix:?}"
-machine_suite=bookworm
+# The package has this machine's Java runtime, which may need this machine's version of glibc.
+machine_suite=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
 machine_packages=()
 machine_boot_arguments=()
 # Controllers of cgroup v1 in which a machine gets its own cgroup.
@@ -22,7 +23,7 @@ machine_image() {
   packages=$(sed -n 's/^Depends: //p' distribution/packaging/debian/control | sed 's/ ([^)]*)//g; s/ //g')
   packages+=,systemd-sysv,dbus,sudo,curl,procps,bubblewrap,wireguard-go,tayga
   packages=$(printf '%s\n' "${packages//,/$'\n'}" "${machine_packages[@]}" | sort -u | paste -sd,)
-  fixture "machine-$machine_suite" build_machine_image "$packages"
+  fixture "machine-$machine_suite" build_machine_image "$packages" "$(renewed_every 30)"
 }
 
 # machine_cgroups N: the machine's own cgroups. Two systemd instances in one cgroup would stop each other's services.

@@ -15,7 +15,7 @@ edge_flags=(--drain-seconds 1 --unready-seconds 1)
 # nodes_begin NAME: where everything is kept, and that it is gone at the end; unless VT_E2E_KEEP=yes.
 nodes_begin() {
   use_jdk
-  home=${VT_E2E_HOME:-$(mktemp -d "/tmp/vt-$1-XXXXXX")}
+  home=${VT_E2E_HOME:-$(mktemp -d "/var/tmp/vt-$1-XXXXXX")}
   run=${VT_E2E_RUN:-$(mktemp -d "/run/vt-$1-XXXXXX")}
   chmod 711 "$home" "$run"
   tag=$(printf '%s' "$hosts_prefix" | cksum | cut -c1-4)
@@ -53,7 +53,7 @@ stop_vms() {
 # vm_pids NUMBER: the processes of a node's VMs, by their control groups: they are not in its network (ADR 168).
 # The containers of all nodes share one parent cgroup.
 vm_pids() {
-  local files=(/sys/fs/cgroup/{,pids/}"vt-vms-vtw$tag$1"/*/cgroup.procs) instance
+  local files=(/sys/fs/cgroup/{,pids/}"vt-vms-vtw$tag$1"{/,.}*/cgroup.procs) instance
   for instance in "$run/$1"/{,*/}inst_*; do files+=(/sys/fs/cgroup/{,pids/}"vt-vms/${instance##*/}/cgroup.procs"); done
   cat "${files[@]}" 2>/dev/null || true
 }

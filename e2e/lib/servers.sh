@@ -4,7 +4,7 @@
 source e2e/lib/assert.sh
 source e2e/lib/steps.sh
 
-home=${VT_E2E_HOME:-$(mktemp -d /tmp/vt-servers-XXXXXX)}
+home=${VT_E2E_HOME:-$(mktemp -d /var/tmp/vt-servers-XXXXXX)}
 chmod 711 "$home"
 namespace=vt-e2e-raft-$$
 pids=()

@@ -19,7 +19,7 @@ services_certificate() {
   local dir=$home/services key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2)
   [ ! -d "$dir" ] || return 0
   mkdir "$dir"
-  openssl req -x509 "${key[@]}" -subj '/CN=Test CA' -keyout "$dir/ca.key" -out "$dir/ca.pem" 2>/dev/null
+  openssl req -x509 "${key[@]}" -subj '/CN=Test CA' -addext keyUsage=critical,keyCertSign -keyout "$dir/ca.key" -out "$dir/ca.pem" 2>/dev/null
   openssl req -x509 "${key[@]}" -subj /CN=services -keyout "$dir/key.pem" -out "$dir/cert.pem" -CA "$dir/ca.pem" -CAkey "$dir/ca.key" \
     -addext basicConstraints=CA:FALSE -addext "subjectAltName=IP:fd99::$services_host,DNS:registry.example.test,DNS:acme.example.test,DNS:s3.example.test" 2>/dev/null
 }
@@ -41,6 +41,8 @@ start_private_registry() {
 # Makes the services' host the resolver of every host.
 use_name_server() {
   local n
+  # While no journey runs a name server, every lookup must be refused instead of timing out.
+  on "$services_host" sysctl -qw net.ipv6.icmp.ratelimit=0
   for n in $(seq "$hosts_count"); do
     mkdir -p "/etc/netns/$(host "$n")"
     echo "nameserver $(services_address)" >"/etc/netns/$(host "$n")/resolv.conf"
