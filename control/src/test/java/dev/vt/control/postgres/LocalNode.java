@@ -81,7 +81,9 @@ final class LocalNode {
                     "256",
                     "DISK_MB",
                     "1024");
-            Process process = command(variables, List.of("sh", root + "/start.sh"))
+            // Each instance starts with the empty lock file that a power loss can leave.
+            String start = "mkdir $PGHOST && : >$PGHOST/.s.PGSQL.$PGPORT.lock && exec sh " + root + "/start.sh";
+            Process process = command(variables, List.of("sh", "-c", start))
                     .redirectErrorStream(true)
                     .redirectOutput(home.resolve("log").toFile())
                     .start();

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,16 +24,19 @@ final class Postmaster {
     private static final Duration START_DEADLINE = Duration.ofSeconds(90);
     private static final Duration STOP_DEADLINE = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration EXIT_POLL = Duration.ofMillis(250);
     private static final int SHOWN_LINES = 20;
 
     private final ServerHome home;
     private final ProcessHandle process;
     private final int port;
+    private final CompletableFuture<?> exit;
 
-    private Postmaster(ServerHome home, ProcessHandle process, int port) {
+    private Postmaster(ServerHome home, ProcessHandle process, int port, CompletableFuture<?> exit) {
         this.home = home;
         this.process = process;
         this.port = port;
+        this.exit = exit;
     }
 
     /** The result of a start attempt: a server, or its output before it exited. */
@@ -48,7 +52,7 @@ final class Postmaster {
         if (living.isEmpty() || process.isEmpty()) {
             return Optional.empty();
         }
-        Postmaster found = new Postmaster(home, process.get(), living.get().port());
+        Postmaster found = new Postmaster(home, process.get(), living.get().port(), exitOfOrphan(process.get()));
         if (living.get().runs(home.program("postgres")) && hasSettings(home, settings) && found.answers()) {
             log.info("postgres adopted pid={} port={}", found.pid(), found.port());
             return Optional.of(found);
@@ -56,6 +60,20 @@ final class Postmaster {
         log.info("postgres from an earlier run has other settings or is unresponsive, stopping it pid={}", found.pid());
         found.stop();
         return Optional.empty();
+    }
+
+    /** {@link ProcessHandle#onExit} would wait until init reaps the process, which a container's init may never do. */
+    private static CompletableFuture<?> exitOfOrphan(ProcessHandle process) {
+        CompletableFuture<ProcessHandle> exited = new CompletableFuture<>();
+        Thread.ofVirtual().name("postgres-watch").start(() -> {
+            // A zombie has no working directory. This check needs no descriptor, so it works when none is free.
+            Path directory = Path.of("/proc", Long.toString(process.pid()), "cwd");
+            while (Files.exists(directory)) {
+                LockSupport.parkNanos(EXIT_POLL.toNanos());
+            }
+            exited.complete(process);
+        });
+        return exited;
     }
 
     /** {@code postmaster.opts} is the command line of the last start. */
@@ -67,6 +85,7 @@ final class Postmaster {
 
     /** @param endsWithJvm whether the kernel should stop the server when this process exits for any reason */
     static Attempt start(ServerHome home, List<String> settings, int port, boolean endsWithJvm) throws IOException {
+        PostmasterPid.clearStale(home.data());
         UnprivilegedUser user = home.user();
         List<String> command = new ArrayList<>();
         if (endsWithJvm) {
@@ -77,7 +96,7 @@ final class Postmaster {
         command.addAll(List.of("-D", user.inside(home.data()).toString(), "-c", "port=" + port));
         settings.forEach(setting -> command.addAll(List.of("-c", setting)));
         Process process = spawn(user.command(command), home);
-        Postmaster server = new Postmaster(home, process.toHandle(), port);
+        Postmaster server = new Postmaster(home, process.toHandle(), port, process.onExit());
         if (server.becomesReady(process)) {
             log.info("postgres started pid={} port={}", server.pid(), port);
             return new Attempt(Optional.of(server), "");
@@ -94,8 +113,8 @@ final class Postmaster {
     }
 
     /** Completes when the process exits. */
-    CompletableFuture<ProcessHandle> exit() {
-        return process.onExit();
+    CompletableFuture<?> exit() {
+        return exit;
     }
 
     private boolean answers() {
@@ -166,7 +185,7 @@ final class Postmaster {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()
                     .waitFor(5, TimeUnit.SECONDS);
-            process.onExit().get(STOP_DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
+            exit.get(STOP_DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
             log.info("postgres stopped pid={}", pid());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -175,7 +194,7 @@ final class Postmaster {
         } catch (TimeoutException e) {
             log.warn("postgres did not stop in time, killing it pid={}", pid());
             process.destroyForcibly();
-            process.onExit().join();
+            exit.join();
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.vt.eventlog.postgres;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -11,35 +13,48 @@ import java.util.Optional;
  * The content of {@code postmaster.pid} in a data directory: line 1 is the server's process id, and line 4 its port.
  */
 record PostmasterPid(long pid, int port) {
+    private static final String FILE = "postmaster.pid";
+
     /** Returns the server that is running in this data directory; empty if the file is absent, stale or incomplete. */
     static Optional<PostmasterPid> ofLiving(Path data) {
-        try {
-            List<String> lines = Files.readAllLines(data.resolve("postmaster.pid"));
-            if (lines.size() < 4 || lines.get(3).isBlank()) {
-                return Optional.empty();
-            }
-            PostmasterPid found = new PostmasterPid(
-                    Long.parseLong(lines.getFirst().strip()),
-                    Integer.parseInt(lines.get(3).strip()));
-            // Process ids are reused, so check that the process's working directory is this one.
-            return found.is("cwd", data) ? Optional.of(found) : Optional.empty();
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
-        } catch (IOException e) {
-            throw new PostgresException("could not read postmaster.pid in " + data, e);
+        List<String> lines = read(data);
+        PostmasterPid found = new PostmasterPid(number(lines, 0), number(lines, 3));
+        return found.port() > 0 && ClusterProcesses.runsIn(found.pid(), data) ? Optional.of(found) : Optional.empty();
+    }
+
+    /**
+     * Removes what a killed server left and PostgreSQL would refuse to start with: busy backends, and a file that is
+     * incomplete or names a zombie or an unrelated process. The caller must hold the lock of the home.
+     */
+    static void clearStale(Path data) throws IOException {
+        // The id is negative if an operator runs PostgreSQL in single-user mode.
+        if (!ClusterProcesses.runsIn(Math.abs(number(read(data), 0)), data)) {
+            ClusterProcesses.killAll(data);
+            Files.deleteIfExists(data.resolve(FILE));
         }
     }
 
     boolean runs(Path program) throws IOException {
-        return is("exe", program);
-    }
-
-    /** Compares file identity instead of paths, so that it works across mount namespaces. */
-    private boolean is(String link, Path file) throws IOException {
         try {
-            return Files.isSameFile(Path.of("/proc", Long.toString(pid), link), file);
-        } catch (NoSuchFileException gone) {
+            return Files.isSameFile(Path.of("/proc", Long.toString(pid), "exe"), program);
+        } catch (NoSuchFileException | AccessDeniedException exited) {
             return false;
         }
+    }
+
+    private static List<String> read(Path data) {
+        try {
+            return Files.readAllLines(data.resolve(FILE), StandardCharsets.ISO_8859_1);
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw new PostgresException("could not read " + FILE + " in " + data, e);
+        }
+    }
+
+    /** Returns 0 if the line is missing or damaged. */
+    private static int number(List<String> lines, int index) {
+        String line = index < lines.size() ? lines.get(index).strip() : "";
+        return line.matches("-?[0-9]{1,9}") ? Integer.parseInt(line) : 0;
     }
 }

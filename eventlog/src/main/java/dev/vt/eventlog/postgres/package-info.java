@@ -9,8 +9,8 @@
  * </pre>
  *
  * The database keeps running if the JVM is killed with {@code kill -9}. The next start finds {@code postmaster.pid} and
- * adopts the server if it responds, or stops it and starts a new one. PostgreSQL refuses to run as root, so it runs as
- * an
+ * adopts the server if it responds, or stops it and starts a new one. If the database was killed too, its remaining
+ * processes and {@code postmaster.pid} are removed first. PostgreSQL refuses to run as root, so it runs as an
  * unprivileged user.
  */
 @NullMarked

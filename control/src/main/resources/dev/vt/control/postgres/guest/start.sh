@@ -22,6 +22,8 @@ fi
 
 umask 077
 mkdir -p "$PGHOST/stored"
+# After a kill, these lock files may be empty, or name a process id that is in use again.
+rm -f "$PGHOST"/.s.PGSQL.*.lock "$volume/staging/postmaster.pid"
 wal_mb=$((DISK_MB / 8 > 4096 ? 4096 : DISK_MB / 8))
 cat >"$PGHOST/postgresql.conf" <<CONF
 hba_file = '$PGHOST/pg_hba.conf'
