@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds base snapshots for boots and creates missing ones in the background. A boot never waits for a snapshot: it
- * boots cold and triggers the creation. Snapshots are created one at a time on a virtual thread; a request that arrives
+ * boots cold and triggers the creation. Snapshots are created one at a time on their own thread; a request that arrives
  * meanwhile is dropped, and the next cold boot repeats it. Thread-safe.
  */
 public final class SnapshotStarts {
@@ -120,7 +120,8 @@ public final class SnapshotStarts {
         lock.lock();
         try {
             if (!isBackingOff(shape) && (creator == null || !creator.isAlive())) {
-                creator = Thread.ofVirtual().name("base-snapshot").start(() -> create(driver, spec, shape));
+                // On a virtual thread, hashing the guest's memory would delay health checks and heartbeats.
+                creator = Thread.ofPlatform().daemon().name("base-snapshot").start(() -> create(driver, spec, shape));
             }
         } finally {
             lock.unlock();

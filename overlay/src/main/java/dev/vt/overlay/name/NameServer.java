@@ -14,6 +14,8 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +24,11 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 
 /**
- * A DNS server on one address of the node, on UDP and TCP (RFC 1035 section 4.2, RFC 7766). One virtual thread receives
+ * A DNS server on one address of the node, on UDP and TCP (RFC 1035 section 4.2, RFC 7766). One thread receives
  * datagrams and one accepts connections. Each connection and each forwarded query has its own thread, up to a limit.
+ *
+ * <p>All are platform threads. Virtual threads are not preempted, so on a small host one that hashes a snapshot or
+ * unpacks an image would delay every query, and with it the outgoing calls of all instances.
  */
 public final class NameServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(NameServer.class);
@@ -37,6 +42,9 @@ public final class NameServer implements AutoCloseable {
     private final boolean dualStack;
     private final Semaphore connections = new Semaphore(CONNECTIONS);
     private final Semaphore forwards = new Semaphore(FORWARDS);
+    /** Needs no shutdown, because idle threads exit. */
+    private final Executor forwarders = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("names-forward").factory());
 
     private NameServer(DatagramSocket udp, ServerSocket tcp, Resolver resolver, boolean dualStack) {
         this.udp = udp;
@@ -64,8 +72,8 @@ public final class NameServer implements AutoCloseable {
             throw e;
         }
         NameServer server = new NameServer(udp, tcp, resolver, dualStack);
-        Thread.ofVirtual().name("names-udp").start(server::receive);
-        Thread.ofVirtual().name("names-tcp").start(server::accept);
+        Thread.ofPlatform().daemon().name("names-udp").start(server::receive);
+        Thread.ofPlatform().daemon().name("names-tcp").start(server::accept);
         return server;
     }
 
@@ -105,7 +113,7 @@ public final class NameServer implements AutoCloseable {
             try {
                 Socket socket = tcp.accept();
                 if (connections.tryAcquire()) {
-                    Thread.ofVirtual().name("names-connection").start(() -> serve(socket));
+                    Thread.ofPlatform().daemon().name("names-connection").start(() -> serve(socket));
                 } else {
                     socket.close();
                 }
@@ -160,7 +168,7 @@ public final class NameServer implements AutoCloseable {
         if (client.isPresent() && QueryAnswers.isOurs(query.getQuestion())) {
             reply.send(resolver.answer(client.get(), query, stream));
         } else if (client.isPresent() && resolver.canForward() && forwards.tryAcquire()) {
-            Thread.ofVirtual().name("names-forward").start(() -> {
+            forwarders.execute(() -> {
                 try {
                     reply.send(resolver.forward(client.get(), query, bytes, stream));
                 } catch (IOException e) {

@@ -23,6 +23,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -328,6 +331,33 @@ class NameServerTest {
 
             assertThat(answer.getRcode()).isEqualTo(Rcode.NOTAUTH);
             assertThat(answer.getQuestion().getName()).hasToString("example.org.");
+        }
+    }
+
+    @Test
+    void answersWhileVirtualThreadsOccupyAllCarriers() throws Exception {
+        int carriers = Integer.getInteger(
+                "jdk.virtualThreadScheduler.parallelism", Runtime.getRuntime().availableProcessors());
+        CountDownLatch occupied = new CountDownLatch(carriers);
+        AtomicBoolean done = new AtomicBoolean();
+        try (DatagramSocket upstream = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0));
+                NameServer server = NameServer.open(
+                        LOOPBACK, 0, resolver(new InetSocketAddress(LOOPBACK, upstream.getLocalPort())), false)) {
+            Thread.ofPlatform().daemon().start(() -> answerOnce(upstream));
+            for (int i = 0; i < carriers; i++) {
+                Thread.ofVirtual().start(() -> {
+                    occupied.countDown();
+                    while (!done.get()) {
+                        Thread.onSpinWait();
+                    }
+                });
+            }
+            assertThat(occupied.await(30, TimeUnit.SECONDS)).isTrue();
+
+            assertThat(udp(server, query("example.org.")).getRcode()).isEqualTo(Rcode.NOTAUTH);
+            assertThat(tcp(server, query("web.e.a.o.vt.internal.")).getRcode()).isEqualTo(Rcode.NXDOMAIN);
+        } finally {
+            done.set(true);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.channel.NoGuestEvents;
+import dev.vt.runtime.host.Cgroups;
 import dev.vt.runtime.host.FileTrees;
 import dev.vt.runtime.host.NetworkNamespace;
 import java.io.IOException;
@@ -43,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * at a time.
  */
 final class BaseSnapshots {
-    static final String ID_PREFIX = "template-";
+    static final String ID_PREFIX = Cgroups.TEMPLATE_PREFIX;
 
     private static final Logger log = LoggerFactory.getLogger(BaseSnapshots.class);
     private static final String TRIAL_PREFIX = ID_PREFIX + "trial-";
@@ -51,7 +52,6 @@ final class BaseSnapshots {
     private static final String HASH = "memory.sha256";
     private static final int MAX_SNAPSHOTS = 4;
     private static final long MAX_MEMORY = 1L << 30;
-    private static final int LOW_CPU_WEIGHT = 10;
     private static final int PLACEHOLDER_BYTES = 4096;
 
     private final Path directory;
@@ -206,7 +206,15 @@ final class BaseSnapshots {
             nics.add(new VmSpec.Nic(tap(id), "02:00:00:00:00:01", nic.mtu()));
         }
         return new VmSpec(
-                id, bootId, like.kernel(), like.vcpus(), like.memoryBytes(), LOW_CPU_WEIGHT, disks, nics, Map.of());
+                id,
+                bootId,
+                like.kernel(),
+                like.vcpus(),
+                like.memoryBytes(),
+                Cgroups.TEMPLATE_WEIGHT,
+                disks,
+                nics,
+                Map.of());
     }
 
     /** Removes the placeholder tap and disks of a template, including those left by a crashed agent. */

@@ -23,6 +23,12 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe; its only state is the mount table read at construction.
  */
 public final class Cgroups {
+    /** Starts the id of a VM that runs only to create or verify a base snapshot. */
+    public static final String TEMPLATE_PREFIX = "template-";
+
+    /** The weight of such a VM: half that of the host's services, and an eighth of that of all other VMs. */
+    public static final int TEMPLATE_WEIGHT = 50;
+
     private static final Logger log = LoggerFactory.getLogger(Cgroups.class);
     private static final List<String> V1 = List.of("memory", "cpu", "pids", "blkio", "systemd");
     /**
@@ -119,7 +125,7 @@ public final class Cgroups {
         List<Path> procs = new ArrayList<>();
         try {
             for (Map.Entry<String, Path> parent : parents.entrySet()) {
-                Path group = parent.getValue().resolve(vmId);
+                Path group = group(parent.getValue(), vmId);
                 Files.createDirectories(group);
                 write(group, values(parent.getKey(), limits));
                 write(group, diskShare(parent.getKey(), limits.weight()));
@@ -140,11 +146,21 @@ public final class Cgroups {
     public void shareDisks(String vmId, int weight) {
         try {
             for (Map.Entry<String, Path> parent : parents.entrySet()) {
-                write(parent.getValue().resolve(vmId), diskShare(parent.getKey(), weight));
+                write(group(parent.getValue(), vmId), diskShare(parent.getKey(), weight));
             }
         } catch (IOException e) {
             throw new HostException("could not set the I/O weight of a cgroup", e);
         }
+    }
+
+    /**
+     * A weight counts only among siblings. Inside the parent, a template would get the whole share of idle instances,
+     * at the expense of the resolver and the translator that their calls pass through.
+     */
+    private static Path group(Path parent, String vmId) {
+        return vmId.startsWith(TEMPLATE_PREFIX)
+                ? parent.resolveSibling(parent.getFileName() + "." + vmId)
+                : parent.resolve(vmId);
     }
 
     private static void write(Path group, Map<String, String> values) throws IOException {
@@ -204,9 +220,12 @@ public final class Cgroups {
      * Removes the cgroup of a VM whose processes have exited. Retries briefly while the kernel releases the last one.
      */
     public void remove(String vmId) {
-        for (Path parent :
-                Stream.concat(parents.values().stream(), others.stream()).toList()) {
-            Path group = parent.resolve(vmId);
+        List<Path> groups = Stream.concat(parents.values().stream(), others.stream())
+                // An older agent may have left a template inside the parent.
+                .flatMap(parent -> Stream.of(group(parent, vmId), parent.resolve(vmId)))
+                .distinct()
+                .toList();
+        for (Path group : groups) {
             for (int attempt = 0; ; attempt++) {
                 try {
                     Files.deleteIfExists(group);
@@ -230,8 +249,8 @@ public final class Cgroups {
         Path unified = parents.get("v2");
         Path memory = parents.get("memory");
         Path file = unified != null
-                ? unified.resolve(vmId).resolve("memory.events")
-                : memory != null ? memory.resolve(vmId).resolve("memory.oom_control") : null;
+                ? group(unified, vmId).resolve("memory.events")
+                : memory != null ? group(memory, vmId).resolve("memory.oom_control") : null;
         if (file == null) {
             return false;
         }
@@ -249,10 +268,10 @@ public final class Cgroups {
     public long cpuMicros(String vmId) {
         Path unified = parents.get("v2");
         return unified != null
-                ? number(unified.resolve(vmId).resolve("cpu.stat"), "usage_usec ")
+                ? number(group(unified, vmId).resolve("cpu.stat"), "usage_usec ")
                 // Where cpu and cpuacct are one hierarchy, it is among the parents.
                 : Stream.concat(parents.values().stream(), others.stream())
-                                .mapToLong(group -> number(group.resolve(vmId).resolve("cpuacct.usage"), ""))
+                                .mapToLong(parent -> number(group(parent, vmId).resolve("cpuacct.usage"), ""))
                                 .max()
                                 .orElse(0)
                         / 1000;
@@ -263,9 +282,9 @@ public final class Cgroups {
         Path unified = parents.get("v2");
         Path memory = parents.get("memory");
         if (unified != null) {
-            return number(unified.resolve(vmId).resolve("memory.current"), "");
+            return number(group(unified, vmId).resolve("memory.current"), "");
         }
-        return memory == null ? 0 : number(memory.resolve(vmId).resolve("memory.usage_in_bytes"), "");
+        return memory == null ? 0 : number(group(memory, vmId).resolve("memory.usage_in_bytes"), "");
     }
 
     private static long number(Path file, String word) {

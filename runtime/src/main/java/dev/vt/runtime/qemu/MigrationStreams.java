@@ -53,7 +53,8 @@ final class MigrationStreams {
                     return sink.take(stream);
                 }
             });
-            Thread.ofVirtual().name("save " + vmId).start(received);
+            // QEMU writes faster than the sink reads, so a virtual thread would never release its carrier.
+            Thread.ofPlatform().daemon().name("save " + vmId).start(received);
             vm.save(SAVE_SOCKET, timeout);
             return received.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {

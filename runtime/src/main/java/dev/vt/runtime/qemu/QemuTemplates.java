@@ -8,6 +8,7 @@ import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.channel.NoGuestEvents;
+import dev.vt.runtime.host.Cgroups;
 import dev.vt.runtime.host.EmptyDisk;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import java.io.IOException;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * on the caller's thread.
  */
 final class QemuTemplates {
-    static final String ID_PREFIX = "template-";
+    static final String ID_PREFIX = Cgroups.TEMPLATE_PREFIX;
 
     private static final Logger log = LoggerFactory.getLogger(QemuTemplates.class);
     private static final String TRIAL_PREFIX = ID_PREFIX + "trial-";
@@ -39,7 +40,6 @@ final class QemuTemplates {
     /** Creating a template takes its full memory from the node's instances. */
     private static final long MAX_MEMORY = 1L << 30;
 
-    private static final int LOW_CPU_WEIGHT = 10;
     private static final Duration SETTLE = Duration.ofSeconds(10);
     /**
      * A guest is idle if it uses no more than this CPU time in this period. It is never zero, because its clock ticks.
@@ -135,7 +135,7 @@ final class QemuTemplates {
                 new VmSpec.Kernel(like.kernel()),
                 like.vcpus(),
                 like.memoryBytes(),
-                LOW_CPU_WEIGHT,
+                Cgroups.TEMPLATE_WEIGHT,
                 List.of(),
                 nics,
                 Map.of(),

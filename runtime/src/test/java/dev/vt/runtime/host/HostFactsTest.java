@@ -46,6 +46,18 @@ class HostFactsTest {
     }
 
     @Test
+    void aTemplateDoesNotInheritTheWeightOfAllVms(@TempDir Path mount) {
+        Cgroups cgroups = Cgroups.fromMounts(List.of("cgroup2 " + mount + " cgroup2 rw 0 0"), "vt-test");
+        Cgroups.Limits limits = new Cgroups.Limits(1, 50, 1);
+        Path template = mount.resolve("vt-test.template-1");
+
+        assertThat(cgroups.create("inst_1", limits)).containsExactly(mount.resolve("vt-test/inst_1/cgroup.procs"));
+        assertThat(cgroups.create("template-1", limits)).containsExactly(template.resolve("cgroup.procs"));
+        cgroups.remove("template-1");
+        assertThat(template).doesNotExist();
+    }
+
+    @Test
     void hierarchiesThatAreNotMountedAreLeftOut() {
         assertThat(Cgroups.fromMounts(List.of("proc /proc proc rw 0 0", "broken"), "vt-test")
                         .controllers())

@@ -82,6 +82,10 @@ final class QemuHost implements AfterEachCallback, AfterAllCallback {
                             .map(Path::toString)
                             .forEach(found::add);
                 }
+                // The cgroups of templates are next to the parent.
+                try (var templates = Files.newDirectoryStream(parent.resolve(".."), cgroups.parent() + ".*")) {
+                    templates.forEach(template -> found.add(template.toString()));
+                }
             }
         }
         ProcessHandle.allProcesses()
