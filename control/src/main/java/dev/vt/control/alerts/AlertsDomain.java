@@ -39,12 +39,7 @@ public final class AlertsDomain {
         Notifications notifications = new Notifications(context.state(), channels);
         Sender sender = new Sender(channels, guard, context.clock());
         Deliveries deliveries = new Deliveries(context, cluster.clusters, alerts, channels, notifications, sender);
-        this.monitor = new AlertMonitor(
-                context,
-                alerts,
-                problems,
-                notifications,
-                () -> cluster.store.featureLevel() >= AlertMonitor.FEATURE_LEVEL);
+        this.monitor = new AlertMonitor(context, alerts, problems, notifications, cluster.store::featureLevel);
         this.features = List.of(
                 new AlertFeature(context.state(), alerts, monitor),
                 new ChannelFeature(context, channels, guard),

@@ -45,7 +45,7 @@ class AlertFaultsTest {
             // The leader changes once before the alerts are due, and once while they are open.
             monitor.runFor(15);
             changeLeader(cluster, faults, true);
-            monitor.runFor(25);
+            monitor.runFor(5);
             List<JsonNode> opened = skip(messages(receiver), standing);
             assertOnePerFault(opened, faults, "alert.opened");
 

@@ -41,11 +41,12 @@ public final class AlertFeature implements Feature {
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
         AlertEvent.CODEC.register(schemas);
+        TimerEvent.CODEC.register(schemas);
     }
 
     @Override
     public List<Projection> coreProjections() {
-        return List.of(new AlertProjection());
+        return List.of(new AlertProjection(), new TimerProjection());
     }
 
     @Override

@@ -11,18 +11,15 @@ import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
  * Opens, updates and resolves alerts. Runs on its reconciler thread; any thread may call {@link #isCurrent}.
- *
- * <p>Only the planner's timers are in memory. A new leader starts them again, which delays a change but neither repeats nor
- * loses it.
  */
 public final class AlertMonitor implements Reconciler {
     /** The feature level that introduced alerts. */
@@ -41,24 +38,25 @@ public final class AlertMonitor implements Reconciler {
     private final Alerts alerts;
     private final Supplier<ProblemScan> problems;
     private final Outbox outbox;
-    private final BooleanSupplier supported;
-    private Map<AlertPlanner.Timer, Instant> timers = Map.of();
-    private long epoch;
+    private final IntSupplier featureLevel;
+    private final Timers timers;
+    private long epoch = -1;
     private volatile Duration period = MIN_PERIOD;
     private volatile Instant completedAt = Instant.EPOCH;
 
-    /** @param supported whether all servers can read the events of alerts */
+    /** @param featureLevel that of the cluster */
     public AlertMonitor(
             ServerContext context,
             Alerts alerts,
             Supplier<ProblemScan> problems,
             Outbox outbox,
-            BooleanSupplier supported) {
+            IntSupplier featureLevel) {
         this.context = context;
         this.alerts = alerts;
         this.problems = problems;
         this.outbox = outbox;
-        this.supported = supported;
+        this.featureLevel = featureLevel;
+        this.timers = new Timers(context.state());
     }
 
     @Override
@@ -78,24 +76,29 @@ public final class AlertMonitor implements Reconciler {
 
     @Override
     public synchronized ReconcileReport reconcile() {
-        if (!supported.getAsBoolean()) {
+        if (featureLevel.getAsInt() < FEATURE_LEVEL) {
             return ReconcileReport.NOTHING;
         }
         long current = context.leadership().epoch().orElse(0);
         if (current != epoch) {
-            // This server did not see what happened between its terms.
-            timers = Map.of();
+            timers.takeOver(now());
             epoch = current;
         }
         ProblemScan scan = scan();
-        AlertPlanner.Plan plan =
-                AlertPlanner.plan(alerts.open(), scan, timers, context.clock().instant());
-        timers = plan.timers();
+        Instant now = now();
+        AlertPlanner.Plan plan = AlertPlanner.plan(alerts.open(), scan, timers.all(), now);
+        timers.update(plan.timers(), now);
 
         List<SystemMutations.Outcome> outcomes = new ArrayList<>();
-        plan.due().stream()
-                .limit(MAX_CHANGES_PER_RUN)
-                .forEach(action -> outcomes.add(context.system().asSystem(name(), draft -> apply(draft, action))));
+        for (Action action : plan.due().stream().limit(MAX_CHANGES_PER_RUN).toList()) {
+            outcomes.add(context.system().asSystem(name(), draft -> apply(draft, action)));
+            if (outcomes.getLast() instanceof SystemMutations.Outcome.Applied) {
+                timers.finish(action);
+            }
+        }
+        if (featureLevel.getAsInt() >= Timers.FEATURE_LEVEL) {
+            outcomes.add(context.system().asSystem(name(), draft -> timers.store(draft, now)));
+        }
         outbox
                 .unannounced(alerts.open().stream()
                         .map(alert -> entry(alert, alert.content()))
@@ -106,6 +109,11 @@ public final class AlertMonitor implements Reconciler {
                         outcomes.add(context.system().asSystem(name(), draft -> outbox.announce(draft, entry))));
         completedAt = context.clock().instant();
         return ReconcileReport.of(scan.findings().size(), outcomes);
+    }
+
+    /** Has the precision of a stored time, so that a timer equals its stored copy. */
+    private Instant now() {
+        return context.clock().instant().truncatedTo(ChronoUnit.MILLIS);
     }
 
     private ProblemScan scan() {

@@ -19,7 +19,11 @@ final class AlertPlanner {
     static final Duration RESOLVE_AFTER = Duration.ofSeconds(30);
 
     /** An audience has at most one open alert per cause. */
-    record Group(Owner audience, String cause) {}
+    record Group(Owner audience, String cause) {
+        static Group of(Alert alert) {
+            return new Group(alert.owner(), alert.cause());
+        }
+    }
 
     /** A difference between the problems and the alerts. */
     sealed interface Action {
@@ -33,7 +37,17 @@ final class AlertPlanner {
         record Resolve(Alert alert) implements Action {}
     }
 
-    record Timer(Group group, Class<? extends Action> action) {}
+    record Timer(Group group, Class<? extends Action> action) {
+        static Timer of(Action action) {
+            Group group = switch (action) {
+                case Action.Open open -> open.group();
+                case Action.Worsen worsen -> Group.of(worsen.alert());
+                case Action.Improve improve -> Group.of(improve.alert());
+                case Action.Resolve resolve -> Group.of(resolve.alert());
+            };
+            return new Timer(group, action.getClass());
+        }
+    }
 
     /** @param timers when each current difference was first seen; an input of the next plan */
     record Plan(List<Action> due, Map<Timer, Instant> timers) {}
@@ -66,7 +80,7 @@ final class AlertPlanner {
         Map<Group, List<AlertProblem>> found = groups(open, scan.findings());
         Map<Group, Action> actions = new LinkedHashMap<>();
         for (Alert alert : open) {
-            Group group = new Group(alert.owner(), alert.cause());
+            Group group = Group.of(alert);
             List<AlertProblem> problems = new ArrayList<>(found.getOrDefault(group, List.of()));
             found.remove(group);
             // A source that cannot be read is no evidence that its problems have ended.
