@@ -150,8 +150,8 @@ class BackupsTest {
 
     @Test
     void aRestoreCanEndBeforeTheBackupDoes() {
-        backUp();
         long head = server.control().store().head();
+        backUp();
         long wanted = head - 3;
         Path key = server.dataDir().resolve("master.key");
 
