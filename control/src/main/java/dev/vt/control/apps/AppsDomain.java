@@ -113,6 +113,7 @@ public final class AppsDomain {
                 state,
                 context.system(),
                 cluster.term,
+                cluster.store::featureLevel,
                 iam.authenticator,
                 iam.orgs,
                 options.pullTokens(),

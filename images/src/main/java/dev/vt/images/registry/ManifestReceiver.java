@@ -86,9 +86,10 @@ final class ManifestReceiver {
     /** Returns the blobs with their actual sizes, ignoring the sizes in the manifest. */
     private List<BlobRef> locate(String repository, Set<OciDigest> digests) throws IOException {
         Map<OciDigest, Long> sizes = new LinkedHashMap<>();
+        String uploadPath = catalog.uploadPath(repository);
         Set<OciDigest> elsewhere = new LinkedHashSet<>();
         for (OciDigest digest : digests) {
-            OptionalLong uploaded = store.uploaded(repository, digest);
+            OptionalLong uploaded = store.uploaded(uploadPath, digest);
             Optional<BlobRef> named = uploaded.isPresent() ? Optional.empty() : catalog.blob(repository, digest, false);
             if (uploaded.isPresent()) {
                 sizes.put(digest, uploaded.getAsLong());
@@ -99,7 +100,7 @@ final class ManifestReceiver {
             }
         }
         if (!elsewhere.isEmpty()) {
-            sizes.putAll(peers.uploads(repository, elsewhere));
+            sizes.putAll(peers.uploads(uploadPath, elsewhere));
         }
         List<BlobRef> out = new ArrayList<>();
         for (OciDigest digest : digests) {

@@ -41,6 +41,11 @@ public interface RegistryCatalog {
         }
     }
 
+    /** Returns the path under which the store records uploads. It changes when a repository's name is reused. */
+    default String uploadPath(String repository) {
+        return repository;
+    }
+
     Optional<Manifest> byTag(String repository, String tag);
 
     /** @param deletedToo whether to include deleted manifests whose content is still retained */

@@ -138,7 +138,7 @@ public final class RegistryService implements HttpService {
                             throw new RegistryException(
                                     Code.UNSUPPORTED, "a manifest references the blob; delete the manifest instead");
                         }
-                        store.deleteUpload(repository, digest);
+                        store.deleteUpload(catalog.uploadPath(repository), digest);
                         response.status(202).send();
                     }
                     default -> throw methodNotAllowed();

@@ -42,7 +42,7 @@ final class UploadRequests {
                 return;
             }
         }
-        String id = store.startUpload(repository);
+        String id = store.startUpload(uploadPath(repository));
         Optional<String> digest = query.first("digest").asOptional();
         if (digest.isPresent()) {
             OciDigest expected = digest(digest.get());
@@ -58,10 +58,10 @@ final class UploadRequests {
     void proceed(String repository, String id, String method, ServerRequest request, ServerResponse response)
             throws IOException {
         switch (method) {
-            case "GET" -> progress(response.status(204), repository, id, store.uploadSize(repository, id));
+            case "GET" -> progress(response.status(204), repository, id, store.uploadSize(uploadPath(repository), id));
             case "PATCH" -> {
                 try (InputStream body = request.content().inputStream()) {
-                    long size = store.append(repository, id, chunkStart(request), body);
+                    long size = store.append(uploadPath(repository), id, chunkStart(request), body);
                     progress(response.status(202), repository, id, size);
                 }
             }
@@ -73,7 +73,7 @@ final class UploadRequests {
                 created(repository, expected, response);
             }
             case "DELETE" -> {
-                store.cancelUpload(repository, id);
+                store.cancelUpload(uploadPath(repository), id);
                 response.status(204).send();
             }
             default -> throw RegistryService.methodNotAllowed();
@@ -85,13 +85,17 @@ final class UploadRequests {
         if (blob.isEmpty() || (!store.hold(digest) && !peers.fetch(List.of(blob.get())))) {
             return false;
         }
-        store.link(repository, digest);
+        store.link(uploadPath(repository), digest);
         return true;
     }
 
     private void finish(String repository, String id, long offset, InputStream body, OciDigest expected)
             throws IOException {
-        peers.startReplication(new BlobRef(expected, store.finish(repository, id, offset, body, expected)));
+        peers.startReplication(new BlobRef(expected, store.finish(uploadPath(repository), id, offset, body, expected)));
+    }
+
+    private String uploadPath(String repository) {
+        return visible.catalog().uploadPath(repository);
     }
 
     /** The start of {@code Content-Range: <start>-<end>}; −1 without the header. */

@@ -16,7 +16,7 @@ record VisibleBlobs(RegistryStore store, RegistryCatalog catalog) {
         if (named.isPresent()) {
             return named;
         }
-        OptionalLong uploaded = store.uploaded(repository, digest);
+        OptionalLong uploaded = store.uploaded(catalog.uploadPath(repository), digest);
         return uploaded.isPresent() ? Optional.of(new BlobRef(digest, uploaded.getAsLong())) : Optional.empty();
     }
 }

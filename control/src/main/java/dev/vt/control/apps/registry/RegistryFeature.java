@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public final class RegistryFeature implements Feature {
             StateReader state,
             SystemMutations mutations,
             Leadership leadership,
+            IntSupplier featureLevel,
             Authenticator authenticator,
             Orgs orgs,
             PullTokens pullTokens,
@@ -73,7 +75,8 @@ public final class RegistryFeature implements Feature {
         this.blobs = others == null
                 ? null
                 : new ReplicatedBlobs(store, others.group(), others.transport(), ReplicatedBlobs.Timeouts.DEFAULT);
-        Repositories repositories = new Repositories(wiring.state(), wiring.mutations(), wiring.leadership());
+        Repositories repositories =
+                new Repositories(wiring.state(), wiring.mutations(), wiring.leadership(), wiring.featureLevel());
         this.service = new RegistryService(
                 store,
                 repositories,

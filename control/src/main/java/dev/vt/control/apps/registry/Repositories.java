@@ -25,8 +25,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -37,19 +39,27 @@ import org.jspecify.annotations.Nullable;
 final class Repositories implements RegistryCatalog {
     private static final String OF_MANIFEST =
             " FROM repositories r JOIN repository_manifests m ON m.repository_id = r.id"
-                    + " WHERE r.path = :path AND m.digest = :digest";
+                    + " WHERE r.id = ANY(:ids) AND m.digest = :digest";
+
+    /** The feature level from which several repositories may have had the same path. */
+    private static final int PATH_REUSE_LEVEL = 6;
+
+    /** @param orgId empty for a repository of the cluster */
+    private record Repository(String id, String orgId) {}
 
     private final StateReader state;
     private final SystemMutations mutations;
     private final Leadership leadership;
+    private final IntSupplier featureLevel;
 
-    Repositories(StateReader state, SystemMutations mutations, Leadership leadership) {
+    Repositories(StateReader state, SystemMutations mutations, Leadership leadership, IntSupplier featureLevel) {
         this.state = state;
         this.mutations = mutations;
         this.leadership = leadership;
+        this.featureLevel = featureLevel;
     }
 
-    /** Returns the id of the org that owns the repository, or empty if it does not exist. */
+    /** Returns the id of the org that owns the repository, or empty if either does not exist. */
     Optional<String> owner(String path) {
         return owner(state, path);
     }
@@ -58,7 +68,7 @@ final class Repositories implements RegistryCatalog {
     static boolean holds(StateReader state, String orgId, String path, String digest) {
         return state.read(
                 handle -> handle.createQuery("SELECT m.digest" + OF_MANIFEST + " AND (:org = '' OR r.org_id = :org)")
-                        .bind("path", path)
+                        .bindArray("ids", String.class, visibleIds(handle, path, true))
                         .bind("digest", digest)
                         .bind("org", orgId)
                         .mapTo(String.class)
@@ -71,10 +81,14 @@ final class Repositories implements RegistryCatalog {
     }
 
     private static Optional<String> owner(Handle handle, String path) {
-        return handle.createQuery("SELECT org_id FROM repositories WHERE path = :path")
-                .bind("path", path)
-                .mapTo(String.class)
-                .findOne();
+        return current(handle, path).map(Repository::orgId).filter(orgId -> !orgId.isEmpty());
+    }
+
+    /** Hides the recent uploads of a deleted org. The substitute has no slash, so it is no org's repository. */
+    @Override
+    public String uploadPath(String repository) {
+        List<Repository> orphans = state.read(handle -> orphans(handle, withPath(handle, repository)));
+        return orphans.isEmpty() ? repository : orphans.getFirst().id() + "-" + orphans.size();
     }
 
     @Override
@@ -82,8 +96,8 @@ final class Repositories implements RegistryCatalog {
         return state.read(handle -> handle.createQuery("SELECT m.digest, m.media_type, m.size_bytes FROM repositories r"
                         + " JOIN repository_tags t ON t.repository_id = r.id"
                         + " JOIN repository_manifests m ON m.repository_id = r.id AND m.digest = t.digest"
-                        + " WHERE r.path = :path AND t.tag = :tag AND m.deleted_at IS NULL")
-                .bind("path", repository)
+                        + " WHERE r.id = ANY(:ids) AND t.tag = :tag AND m.deleted_at IS NULL")
+                .bindArray("ids", String.class, visibleIds(handle, repository, false))
                 .bind("tag", tag)
                 .map((row, context) -> manifest(row))
                 .findOne());
@@ -92,8 +106,8 @@ final class Repositories implements RegistryCatalog {
     @Override
     public Optional<Manifest> byDigest(String repository, OciDigest digest, boolean deletedToo) {
         return state.read(handle -> handle.createQuery("SELECT m.digest, m.media_type, m.size_bytes" + OF_MANIFEST
-                        + " AND (:deleted OR m.deleted_at IS NULL)")
-                .bind("path", repository)
+                        + " AND (:deleted OR m.deleted_at IS NULL) LIMIT 1")
+                .bindArray("ids", String.class, visibleIds(handle, repository, deletedToo))
                 .bind("digest", digest.toString())
                 .bind("deleted", deletedToo)
                 .map((row, context) -> manifest(row))
@@ -105,8 +119,8 @@ final class Repositories implements RegistryCatalog {
         return state.read(handle -> handle.createQuery("SELECT b.digest, b.size_bytes FROM repositories r"
                         + " JOIN repository_blobs b ON b.repository_id = r.id"
                         + " JOIN repository_manifests m ON m.repository_id = r.id AND m.digest = b.manifest_digest"
-                        + " WHERE r.path = :path AND b.digest = :digest AND (:deleted OR m.deleted_at IS NULL) LIMIT 1")
-                .bind("path", repository)
+                        + " WHERE r.id = ANY(:ids) AND b.digest = :digest AND (:deleted OR m.deleted_at IS NULL) LIMIT 1")
+                .bindArray("ids", String.class, visibleIds(handle, repository, deletedToo))
                 .bind("digest", digest.toString())
                 .bind("deleted", deletedToo)
                 .map((row, context) -> blob(row))
@@ -130,9 +144,9 @@ final class Repositories implements RegistryCatalog {
     public List<Manifest> referrers(String repository, OciDigest subject, int limit) {
         return state.read(handle -> handle.createQuery("SELECT m.digest, m.media_type, m.size_bytes FROM repositories r"
                         + " JOIN repository_manifests m ON m.repository_id = r.id"
-                        + " WHERE r.path = :path AND m.subject = :subject AND m.deleted_at IS NULL"
+                        + " WHERE r.id = ANY(:ids) AND m.subject = :subject AND m.deleted_at IS NULL"
                         + " ORDER BY m.digest LIMIT :limit")
-                .bind("path", repository)
+                .bindArray("ids", String.class, visibleIds(handle, repository, false))
                 .bind("subject", subject.toString())
                 .bind("limit", limit)
                 .map((row, context) -> manifest(row))
@@ -166,7 +180,7 @@ final class Repositories implements RegistryCatalog {
                         "the org is deleted");
             }
             if (known.isEmpty()) {
-                draft.race(new Precondition.Claim("repository_path", repository, key(id)));
+                claimPath(draft, handle, repository, id);
             }
             decide(
                     draft,
@@ -177,6 +191,17 @@ final class Repositories implements RegistryCatalog {
                             : present(handle, id, manifest.digest(), tag == null ? "" : tag),
                     new RepositoryCommand.Push(repository, manifest, tag));
         });
+    }
+
+    private void claimPath(Draft draft, Handle handle, String path, String id) {
+        for (Repository former : orphans(handle, withPath(handle, path))) {
+            if (featureLevel.getAsInt() < PATH_REUSE_LEVEL) {
+                throw new RegistryException(
+                        Code.DENIED, "the repository belonged to a deleted org; upgrade all servers to reuse its name");
+            }
+            draft.require(new Precondition.Release("repository_path", path, key(former.id())));
+        }
+        draft.race(new Precondition.Claim("repository_path", path, key(id)));
     }
 
     @Override
@@ -257,10 +282,34 @@ final class Repositories implements RegistryCatalog {
     }
 
     private static Optional<String> id(Handle handle, String path) {
-        return handle.createQuery("SELECT id FROM repositories WHERE path = :path")
+        return current(handle, path).map(Repository::id);
+    }
+
+    /** @param deletedToo includes the repositories of deleted orgs, whose images standalone VMs may still use */
+    private static List<String> visibleIds(Handle handle, String path, boolean deletedToo) {
+        return deletedToo
+                ? withPath(handle, path).stream().map(Repository::id).toList()
+                : id(handle, path).stream().toList();
+    }
+
+    private static Optional<Repository> current(Handle handle, String path) {
+        List<Repository> all = withPath(handle, path);
+        List<Repository> orphans = orphans(handle, all);
+        return all.stream().filter(found -> !orphans.contains(found)).findFirst();
+    }
+
+    private static List<Repository> orphans(Handle handle, List<Repository> all) {
+        List<String> deleted =
+                Orgs.deletedAmong(handle, all.stream().map(Repository::orgId).toList());
+        return all.stream().filter(found -> deleted.contains(found.orgId())).toList();
+    }
+
+    private static List<Repository> withPath(Handle handle, String path) {
+        return handle.createQuery("SELECT id, org_id FROM repositories WHERE path = :path ORDER BY id")
                 .bind("path", path)
-                .mapTo(String.class)
-                .findOne();
+                .map((row, context) ->
+                        new Repository(row.getString("id"), Objects.requireNonNullElse(row.getString("org_id"), "")))
+                .list();
     }
 
     /** Loads only the part of the state that concerns this manifest and this tag. */

@@ -56,7 +56,16 @@ public final class TenantImages implements ImageLookup {
                             "there is no image " + reference + " in this org's part of the registry")
                     .withHint("push it below " + parsed.host() + "/" + name + "/"));
         }
-        return org.reach().contains(locations.of(org.orgId(), parsed.path())) ? builtIn(parsed) : released(org, parsed);
+        if (!org.reach().contains(locations.of(org.orgId(), parsed.path()))) {
+            return released(org, parsed);
+        }
+        ReleaseImage image = builtIn(parsed);
+        // By digest, the server's token also finds the images of a deleted org that had this path.
+        if (registries.builtInHolds("", parsed.path(), image.digest())
+                && !registries.builtInHolds(org.orgId(), parsed.path(), image.digest())) {
+            throw notFound(parsed);
+        }
+        return image;
     }
 
     /** Outside the repositories of their grants, callers may use only the images that their apps' releases already have. */
@@ -102,10 +111,14 @@ public final class TenantImages implements ImageLookup {
             if (e.problem().code() != ErrorCode.IMAGE_NOT_FOUND) {
                 throw e;
             }
-            throw new ProblemException(
-                    Problem.of(ErrorCode.IMAGE_NOT_FOUND, "the built-in registry has no image " + reference)
-                            .withHint("vt image push ARCHIVE '" + reference + "'"));
+            throw notFound(reference);
         }
+    }
+
+    private static ProblemException notFound(ImageReference reference) {
+        return new ProblemException(
+                Problem.of(ErrorCode.IMAGE_NOT_FOUND, "the built-in registry has no image " + reference)
+                        .withHint("vt image push ARCHIVE '" + reference + "'"));
     }
 
     private static ImageReference parse(String reference) {

@@ -16,7 +16,8 @@
  * repository is never deleted.
  *
  * <p><b>Architecture Invariant:</b> the first segment of a repository's path is the name that its org had when the
- * repository was created. Another org that later takes the name gets no access.
+ * repository was created. Another org that later takes the name gets no access. Once the first org is deleted, a push
+ * creates a new repository with the same path; the old one is readable only by digest, with a pull token.
  */
 @NullMarked
 package dev.vt.control.apps.registry;

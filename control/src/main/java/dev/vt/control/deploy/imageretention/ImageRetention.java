@@ -11,6 +11,7 @@ import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.SystemMutations.Outcome;
+import dev.vt.control.iam.org.Orgs;
 import dev.vt.eventlog.SideOperation;
 import dev.vt.kernel.PreviewRepository;
 import java.nio.charset.StandardCharsets;
@@ -108,7 +109,10 @@ public final class ImageRetention implements Feature, Reconciler {
                         .anyMatch(manifest -> manifest.state() == StoredRepository.State.STORED);
                 continue;
             }
-            RetentionPlanner.Plan plan = RetentionPlanner.plan(repository.get(), uses, now.minus(config.keepPushed()));
+            Instant pushedSince = now.minus(config.keepPushed());
+            RetentionPlanner.Plan plan = isOrphan(repository.get())
+                    ? RetentionPlanner.planOrphan(repository.get(), uses, pushedSince)
+                    : RetentionPlanner.plan(repository.get(), uses, pushedSince);
             expired += plan.free().size();
             apply(repository.get(), started ? first(plan.free()) : List.of(), first(plan.restore()))
                     .ifPresent(outcomes::add);
@@ -123,6 +127,12 @@ public final class ImageRetention implements Feature, Reconciler {
                             draft -> draft.side(new SideOperation.Put(RECORD_KIND, ANNOUNCED_AT, content, null))));
         }
         return ReconcileReport.of(ids.size(), outcomes);
+    }
+
+    private boolean isOrphan(StoredRepository repository) {
+        return !cluster.store
+                .read(handle -> Orgs.deletedAmong(handle, List.of(repository.orgId())))
+                .isEmpty();
     }
 
     private static List<Manifest> first(List<Manifest> manifests) {

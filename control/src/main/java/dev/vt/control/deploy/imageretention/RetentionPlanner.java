@@ -56,6 +56,18 @@ final class RetentionPlanner {
         return keeping(roots, repository, uses);
     }
 
+    /** In a repository of a deleted org, a tag retains nothing. */
+    static Plan planOrphan(StoredRepository repository, ImageUses uses, Instant pushedSince) {
+        Set<String> roots = new HashSet<>();
+        for (Manifest manifest : repository.manifests()) {
+            if (uses.needed().contains(manifest.digest())
+                    || (manifest.state() == State.STORED && manifest.changedAt().isAfter(pushedSince))) {
+                roots.add(manifest.digest());
+            }
+        }
+        return keeping(roots, repository, uses);
+    }
+
     /** In the repository of an app's previews, a tag retains nothing. */
     static Plan planPreviews(StoredRepository repository, ImageUses uses, Instant now) {
         Set<String> roots = new HashSet<>();

@@ -24,13 +24,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests the repositories that an org created under a former name. */
+/** Tests the repositories that an org created before it was renamed or deleted. */
 class RenamedOrgTest {
     private static final String IMAGE = "127.0.0.1:8440/acme/web:1";
     private static final String LAYER = "x";
@@ -74,12 +75,50 @@ class RenamedOrgTest {
         assertThat(send("GET", "acme/web/manifests/1", "")).isEqualTo(200);
     }
 
+    @Test
+    void theNextOwnerOfADeletedOrgsNameStartsWithEmptyRepositories() throws Exception {
+        String orgId = server.orgId();
+        TenantImages images = tenantImages();
+        String digest = OciDigest.of(MANIFEST.getBytes(UTF_8)).toString();
+        String pinned = "127.0.0.1:8440/acme/web@" + digest;
+        server.images().put(pinned, MANIFEST);
+        for (int round = 0; round < 3; round++) {
+            assertThat(send("POST", "acme/web/blobs/uploads/?digest=" + DIGEST, LAYER))
+                    .isEqualTo(201);
+            assertThat(send("PUT", "acme/web/manifests/" + round, MANIFEST)).isEqualTo(201);
+            assertThat(send("GET", "acme/web/manifests/0", "")).isEqualTo(round == 0 ? 200 : 404);
+            assertThat(images.resolve(new OrgScope(orgId), pinned).digest()).isEqualTo(digest);
+
+            assertThat(server.operator().delete("/v1/orgs/" + orgId).status()).isEqualTo(200);
+            orgId = server.operator()
+                    .post("/v1/orgs", Json.object().put("name", "acme"))
+                    .id();
+
+            for (String path : List.of("tags/list", "manifests/" + round, "manifests/" + digest, "blobs/" + DIGEST)) {
+                assertThat(send("GET", "acme/web/" + path, "")).as(path).isEqualTo(404);
+            }
+            OrgScope next = new OrgScope(orgId);
+            assertThatThrownBy(() -> images.resolve(next, pinned)).hasMessageContaining("has no image");
+            assertThat(send("GET", "acme/web/manifests/" + digest, "", pullToken()))
+                    .isEqualTo(200);
+            assertThat(send("GET", "acme/web/blobs/" + DIGEST, "", pullToken())).isEqualTo(200);
+        }
+    }
+
+    private String pullToken() {
+        return new PullTokens(keys(), Clock.fixed(server.now(), ZoneOffset.UTC)).issue("acme/web");
+    }
+
+    private MasterKeyFile keys() {
+        return MasterKeyFile.createIfAbsent(
+                server.dataDir().resolve("master.key"), prefix -> prefix, new SecureRandom());
+    }
+
     /** The test server is configured with port 0, so no reference names its own registry. This lookup opens no connection. */
     private TenantImages tenantImages() {
         StateReader state = server.control().store();
         SecureRandom random = new SecureRandom();
-        MasterKeyFile keys =
-                MasterKeyFile.createIfAbsent(server.dataDir().resolve("master.key"), prefix -> prefix, random);
+        MasterKeyFile keys = keys();
         Registries registries = new Registries(new Registries.Wiring(
                 state,
                 new Servers(state),
@@ -100,8 +139,12 @@ class RenamedOrgTest {
     }
 
     private int send(String method, String path, String body) throws Exception {
+        return send(method, path, body, server.bootstrapped().token());
+    }
+
+    private int send(String method, String path, String body, String token) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create(server.origin() + "/v2/" + path))
-                .header("authorization", "Bearer " + server.bootstrapped().token())
+                .header("authorization", "Bearer " + token)
                 .header("content-type", method.equals("PUT") ? MediaTypes.OCI_MANIFEST : "application/octet-stream")
                 .timeout(Duration.ofSeconds(30))
                 .method(method, BodyPublishers.ofString(body))

@@ -144,6 +144,27 @@ class ImageRetentionTest {
         assertThat(isStored("requested")).isTrue();
     }
 
+    @Test
+    void aDeletedOrgLosesEvenItsTaggedImages() {
+        push("latest");
+        assertThat(server.operator().delete("/v1/orgs/" + server.orgId()).status())
+                .isEqualTo(200);
+        server.operator().post("/v1/orgs", Json.object().put("name", "acme"));
+        push("successor");
+
+        server.advance(PAST_GRACE);
+        keepReleases(1);
+        TestNode.await("announced", () -> conditions().contains("images_expiring"));
+        server.advance(PAST_GRACE);
+        keepReleases(1);
+        ReferencedBlobs blobs = new ReferencedBlobs(server.control().store());
+        TestNode.await(
+                "freed",
+                () -> blobs.find(0, server.now().plus(PAST_GRACE)).stream()
+                        .noneMatch(blob -> blob.digest().equals(digest("latest"))));
+        assertThat(isStored("successor")).isTrue();
+    }
+
     private static TestReply rollBack(Shop shop, String deployId, String releaseId) {
         return shop.client()
                 .post(
