@@ -8,15 +8,21 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
+import org.jdbi.v3.core.config.ConfigRegistry;
 import org.jdbi.v3.core.statement.ColonPrefixSqlParser;
+import org.jdbi.v3.core.statement.DefinedAttributeTemplateEngine;
 import org.jdbi.v3.core.statement.SqlParser;
 import org.jdbi.v3.core.statement.SqlStatements;
 import org.jdbi.v3.core.statement.StatementContext;
 import org.jdbi.v3.core.statement.StatementException;
 import org.jdbi.v3.core.statement.StatementExceptions;
+import org.jdbi.v3.core.statement.TemplateEngine;
 import org.jdbi.v3.postgres.PostgresPlugin;
 
 /**
@@ -32,6 +38,8 @@ final class Database implements AutoCloseable {
      * Shared by all databases of the process for its cache: parsing a statement costs more than running it many times.
      */
     private static final SqlParser PARSER = new ColonPrefixSqlParser();
+
+    private static final TemplateEngine TEMPLATES = new Templates();
 
     private final Jdbi direct;
     private final Jdbi pooled;
@@ -77,7 +85,8 @@ final class Database implements AutoCloseable {
 
     private static Jdbi jdbi(Jdbi jdbi) {
         jdbi.installPlugin(new PostgresPlugin());
-        jdbi.configure(SqlStatements.class, config -> config.setSqlParser(PARSER));
+        jdbi.configure(
+                SqlStatements.class, config -> config.setSqlParser(PARSER).setTemplateEngine(TEMPLATES));
         jdbi.configure(StatementExceptions.class, config -> config.setMessageRendering(Database::withoutArguments));
         return jdbi;
     }
@@ -153,5 +162,17 @@ final class Database implements AutoCloseable {
     @Override
     public void close() {
         pool.close();
+    }
+
+    /** Skips Jdbi's slow template lexer for statements that have neither an {@code <attribute>} nor an escape. */
+    private static final class Templates implements TemplateEngine.Parsing {
+        private static final Pattern SYNTAX = Pattern.compile("<[^\\s=>]|\\\\");
+
+        private final TemplateEngine standard = new DefinedAttributeTemplateEngine();
+
+        @Override
+        public Optional<Function<StatementContext, String>> parse(String sql, ConfigRegistry config) {
+            return SYNTAX.matcher(sql).find() ? standard.parse(sql, config) : Optional.of(context -> sql);
+        }
     }
 }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -213,9 +214,13 @@ public final class EventStore implements AutoCloseable {
      * changes nothing.
      */
     public Verification verify() {
+        return verify(verifier::verify);
+    }
+
+    private Verification verify(Supplier<Verification> check) {
         replaying.lock();
         try {
-            Verification verification = verifier.verify();
+            Verification verification = check.get();
             if (!verification.chainIntact()) {
                 metrics.chainMismatch();
             }
@@ -223,6 +228,14 @@ public final class EventStore implements AutoCloseable {
         } finally {
             replaying.unlock();
         }
+    }
+
+    /**
+     * Like {@link #verify()}, but replays into a schema that already has the empty tables of all views, and leaves them
+     * empty. For tests, whose logs take less time to replay than the tables take to create.
+     */
+    public Verification verifyIn(String schema) {
+        return verify(() -> verifier.verify(schema));
     }
 
     /** Batches that wait to be applied ({@code vt_apply_lag_entries}). */

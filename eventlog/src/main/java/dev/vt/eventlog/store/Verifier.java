@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 
@@ -34,12 +35,17 @@ final class Verifier {
     }
 
     Verification verify() {
-        try (Handle handle = database.connect(SCRATCH)) {
+        return verify(SCRATCH);
+    }
+
+    /** @param scratch any schema but {@link #SCRATCH} must already have the empty tables of all views */
+    Verification verify(String scratch) {
+        try (Handle handle = database.connect(scratch)) {
             return ViewWrites.withPreciseErrors(
                     handle,
                     () -> handle.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, tx -> {
                         Database.holdViews(tx);
-                        Verification result = compare(tx);
+                        Verification result = compare(tx, scratch);
                         tx.rollback();
                         return result;
                     }));
@@ -52,12 +58,12 @@ final class Verifier {
      */
     Verification verifyWithin(Handle tx) {
         tx.execute("SET LOCAL search_path TO " + SCRATCH);
-        Verification result = compare(tx);
+        Verification result = compare(tx, SCRATCH);
         tx.execute("DROP SCHEMA " + SCRATCH + " CASCADE");
         return result;
     }
 
-    private Verification compare(Handle tx) {
+    private Verification compare(Handle tx, String scratch) {
         LogHead head = LogHead.read(tx);
         List<String> differences = new ArrayList<>();
         ChainCheck.run(tx, head, differences);
@@ -65,8 +71,11 @@ final class Verifier {
             // Do not replay a log that was tampered with; its events may not even parse.
             return new Verification(head.eventId(), head.chainHash(), new TreeMap<>(), false, differences);
         }
-        tx.execute("CREATE SCHEMA " + SCRATCH);
-        Replay.createTables(tx, projections.core());
+        boolean createsTables = scratch.equals(SCRATCH);
+        if (createsTables) {
+            tx.execute("CREATE SCHEMA " + SCRATCH);
+            Replay.createTables(tx, projections.core());
+        }
         new Replay(schemas, projections.core()).run(tx, 0, head.eventId());
         List<Projection> comparable = new ArrayList<>(projections.core());
         for (Projection projection : projections.derived()) {
@@ -77,20 +86,24 @@ final class Verifier {
             // A lagging view has read core rows of another time and cannot be compared. The caller should wait for it
             // first.
             if (reached == head.eventId()) {
-                Replay.createTables(tx, List.of(projection));
+                if (createsTables) {
+                    Replay.createTables(tx, List.of(projection));
+                }
                 new Replay(schemas, List.of(projection)).run(tx, 0, reached);
                 comparable.add(projection);
             }
         }
+        Function<ViewTable, String> liveDigest = ViewDigest.ofTablesIn(tx, Database.LIVE);
+        Function<ViewTable, String> replayedDigest = ViewDigest.ofTablesIn(tx, scratch);
         SortedMap<String, String> digests = new TreeMap<>();
         for (Projection projection : comparable) {
             for (ViewTable table : projection.tables()) {
-                String live = ViewDigest.of(tx, Database.LIVE, table);
+                String live = liveDigest.apply(table);
                 digests.put(table.name(), live);
-                if (!live.equals(ViewDigest.of(tx, SCRATCH, table))) {
+                if (!live.equals(replayedDigest.apply(table))) {
                     differences.add("view " + table.name() + " of " + projection.name() + " does not match the log: "
-                            + rows(tx, Database.LIVE, SCRATCH, table) + " only live, "
-                            + rows(tx, SCRATCH, Database.LIVE, table) + " only replayed");
+                            + rows(tx, Database.LIVE, scratch, table) + " only live, "
+                            + rows(tx, scratch, Database.LIVE, table) + " only replayed");
                 }
             }
         }
