@@ -86,6 +86,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
     private int orgs;
     private boolean verified = true;
     private boolean failed;
+    private boolean hasReplayTables;
     private final boolean reconciles;
     private final TestImages images = new TestImages();
     private final Map<String, List<String>> dns = new ConcurrentHashMap<>();
@@ -182,7 +183,8 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
     }
 
     private void open() throws IOException {
-        database = TestDatabase.create(Views.ALL);
+        database = TestDatabase.createWithReplayTables(Views.ALL);
+        hasReplayTables = true;
         dataDir = Files.createTempDirectory("vt-control-test-");
         bootstrapped = null;
         orgId = null;
@@ -263,6 +265,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
     public void replace(BiConsumer<Path, PostgresAddress> restore) throws IOException {
         close();
         database = TestDatabase.createEmpty();
+        hasReplayTables = false;
         dataDir = Files.createTempDirectory("vt-control-test-");
         restore.accept(dataDir, database.address());
         start();
@@ -279,7 +282,8 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         assertThat(store.halted()).isEmpty();
         assertThat(store.awaitDerived(store.events().head(), Duration.ofSeconds(20)))
                 .isTrue();
-        assertThat(store.verify().differences()).isEmpty();
+        var verification = hasReplayTables ? store.verifyIn(TestDatabase.REPLAY_SCHEMA) : store.verify();
+        assertThat(verification.differences()).isEmpty();
     }
 
     /** Every row of every table as text, and the raw bytes of binary columns. */
