@@ -17,6 +17,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** A relay on {@code ::1} whose records the test reads. */
@@ -102,7 +103,7 @@ final class RelayFixture implements AutoCloseable {
             if (System.nanoTime() - deadline > 0) {
                 throw new AssertionError("not in time");
             }
-            Thread.onSpinWait();
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

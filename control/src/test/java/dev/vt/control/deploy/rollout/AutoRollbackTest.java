@@ -7,6 +7,7 @@ import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestServer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -42,7 +43,7 @@ class AutoRollbackTest {
             if (items.size() == 3) {
                 return items.get(0);
             }
-            Thread.onSpinWait();
+            LockSupport.parkNanos(20_000_000);
         }
         throw new AssertionError("no rollback within 20 s");
     }
