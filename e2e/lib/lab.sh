@@ -61,25 +61,35 @@ reset_cluster() {
     if is_role "$name" && ! role_runs "$name"; then start_role_again "$name"; fi
   done
   expect_within 300 prints . api /v1/orgs
-  ids=$(api /v1/vms | jq -r '.items[].id')
-  for id in $ids; do expect_exit 0 operator vms delete "$id" --force --yes; done
+  delete_all /v1/vms vms delete --force
   ids=$(api /v1/orgs | jq -r '.items[].id')
   for id in $ids; do delete_org "$id"; done
   expect_exit 0 operator orgs create dev
   expect_within 180 nodes_are_empty
+  delete_all /v1/hostname-reservations routes reservations delete
   expect_exit 0 operator config rollback "$(cat "$lab_state/config-revision")" --if-revision "$(config_revision)" --yes
   remove_journey_files
 }
 
+# delete_all PATH COMMAND...: runs the client's command for each item of the list.
+delete_all() {
+  local ids id
+  ids=$(api "$1" | jq -r '.items[].id')
+  for id in $ids; do expect_exit 0 operator "${@:2}" "$id" --yes; done
+}
+
 delete_org() {
-  local org=$1 ids id
-  ids=$(api "/v1/orgs/$org/envs" | jq -r '.items[] | select(.protected) | "\(.id) --app=\(.app_id) --project=\(.project_id)"')
-  while read -ra id; do
-    [ ${#id[@]} = 0 ] || expect_exit 0 operator envs unprotect "${id[@]}" --org "$org" --yes
-  done <<<"$ids"
+  local org=$1 database_apps protected target ids id
+  database_apps=$(api "/v1/orgs/$org/apps" | jq -c '[.items[] | select(.name | startswith("pg-")) | .id]')
+  protected=$(api "/v1/orgs/$org/envs" | jq -r --argjson managed "$database_apps" \
+    '.items[] | select(.protected and (.app_id | IN($managed[]) | not)) | "\(.id) --app=\(.app_id) --project=\(.project_id)"')
+  while read -ra target; do
+    [ ${#target[@]} = 0 ] || expect_exit 0 operator envs unprotect "${target[@]}" --org "$org" --yes
+  done <<<"$protected"
   ids=$(api "/v1/orgs/$org/projects" | jq -r '.items[].id')
   # The command must be repeated if a database takes long to store its last WAL.
   for id in $ids; do expect_within 90 operator projects delete "$id" --org "$org" --cascade --yes >/dev/null; done
+  delete_all "/v1/orgs/$org/volumes" volumes delete --org "$org" --with-backups
   expect_exit 0 operator orgs delete "$org" --yes
 }
 
