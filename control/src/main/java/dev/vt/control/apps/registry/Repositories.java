@@ -116,10 +116,11 @@ final class Repositories implements RegistryCatalog {
 
     @Override
     public Optional<BlobRef> blob(String repository, OciDigest digest, boolean deletedToo) {
-        return state.read(handle -> handle.createQuery("SELECT b.digest, b.size_bytes FROM repositories r"
-                        + " JOIN repository_blobs b ON b.repository_id = r.id"
-                        + " JOIN repository_manifests m ON m.repository_id = r.id AND m.digest = b.manifest_digest"
-                        + " WHERE r.id = ANY(:ids) AND b.digest = :digest AND (:deleted OR m.deleted_at IS NULL) LIMIT 1")
+        return state.read(handle -> handle.createQuery(
+                        "SELECT b.digest, b.size_bytes FROM repositories r"
+                                + " JOIN repository_blobs b ON b.repository_id = r.id"
+                                + " JOIN repository_manifests m ON m.repository_id = r.id AND m.digest = b.manifest_digest"
+                                + " WHERE r.id = ANY(:ids) AND b.digest = :digest AND (:deleted OR m.deleted_at IS NULL) LIMIT 1")
                 .bindArray("ids", String.class, visibleIds(handle, repository, deletedToo))
                 .bind("digest", digest.toString())
                 .bind("deleted", deletedToo)
