@@ -131,7 +131,7 @@ run_stage() {
   rm -f "$file.result"
   say "== $1${from:+, from step $from}"
   VT_E2E_HOME=$home VT_E2E_RUN=$run VT_TEST_STEPS=$file.steps VT_TEST_FROM=$from VT_TEST_KEEP=$kept_after \
-    timeout --kill-after 5m "${limit}m" "$stage_script" "$1" "${stage_arguments[@]}" >>"$file.log" 2>&1 </dev/null 6>&- 7>&- 8>&- &
+    setsid timeout --kill-after 5m "${limit}m" "$stage_script" "$1" "${stage_arguments[@]}" >>"$file.log" 2>&1 </dev/null 6>&- 7>&- 8>&- &
   child=$!
   [ "$stream" = no ] || tail -n +1 -f -s 0.2 --pid "$child" "$file.log" >&2 &
   wait "$child" || status=$?
