@@ -49,7 +49,8 @@ printed() { grep -m1 -- "$1" "$home/setup.out" | sed 's/^ *//'; }
 
 fetch() { on $laptop curl -sSf --max-time 60 --cacert "$roots" "$@"; }
 app_answers() { prints 'hello from vt' fetch "$@" "$(cat "$home/url")"; }
-vm_pids() { as_root_on "$1" pgrep qemu-system || true; }
+# Without the VM that an agent runs briefly to create a base snapshot.
+vm_pids() { as_root_on "$1" pgrep -a qemu-system | awk '/ -name vt-inst_/ { print $1 }' || true; }
 has_monitoring_files() { expect_exit 0 diff -r monitoring "$(machine_root "$1")/usr/lib/vt/current/share/monitoring"; }
 
 # api MACHINE PATH: a GET as the operator. Waits use it, because it starts no JVM.
