@@ -63,12 +63,20 @@ take_lane() {
   done
 }
 
+# lock FLOCK_ARGUMENT...: waits in the background, because a foreground command would delay the trap of run_lab.
+lock() {
+  flock "$@" &
+  child=$!
+  wait "$child"
+  child=
+}
+
 # take_cpu STAGE: locks descriptor 8. The queue on 9 keeps other stages from overtaking one that needs the machine alone.
 take_cpu() {
   exec 8>"$results/cpu.lock"
   case $(cpu_of "$1") in
-    alone) flock 9 && flock 8 ;;
-    shared) flock 9 && flock --shared 8 ;;
+    alone) lock 9 && lock 8 ;;
+    shared) lock 9 && lock --shared 8 ;;
   esac 9>"$results/queue.lock"
 }
 
@@ -76,9 +84,9 @@ take_cpu() {
 run_lab() {
   local state=$results/$1.lab user='' home='' run='' stage from kept_after child=''
   exec 7>"$results/$1.lab.lock"
-  flock 7
   shift
   trap 'trap "" TERM; [ -z "$child" ] || kill "$child" 2>/dev/null; wait; stop_lab; exit 143' TERM
+  lock 7
   [ ! -f "$state" ] || read -r user home run <"$state"
   # A lab of an earlier run is of use only to the stage that failed in it.
   if [ "$user" = "$1" ] && grep -qs '^failed ' "$results/$1.result"; then from=$(last_step "$1"); fi
@@ -111,8 +119,9 @@ run_parent() { if [ -w /run ]; then echo /run; else echo /tmp; fi; }
 lab_is_up() { [ -n "$home" ] && [ -e "$home/.hosts" ]; }
 
 stop_lab() {
+  [ -n "$home" ] || return 0
   if lab_is_up; then
-    VT_E2E_HOME=$home VT_E2E_RUN=$run VT_TEST_FROM=end timeout 10m "$stage_script" "$user" >"$state.log" 2>&1 </dev/null ||
+    VT_E2E_HOME=$home VT_E2E_RUN=$run VT_TEST_FROM=end timeout 10m "$stage_script" "$user" >"$state.log" 2>&1 </dev/null 6>&- 7>&- 8>&- ||
       say "the lab of $user did not stop cleanly; see $state.log"
   fi
   rmdir "$home" "$run" 2>/dev/null || true

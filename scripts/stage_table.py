@@ -60,8 +60,13 @@ def named(table: Sequence[Stage], name: str) -> list[Stage]:
 
 
 def by_lab(stages: Sequence[Stage]) -> dict[str, list[Stage]]:
-    """A stage without a lab counts as its own. Idle stages need no lane and come first; then the longest labs, so that the lanes end together."""
+    """Returns the labs in the order in which they start. A stage without a lab counts as its own."""
     labs: dict[str, list[Stage]] = {}
     for stage in stages:
         labs.setdefault(stage.lab or stage.name, []).append(stage)
-    return dict(sorted(labs.items(), key=lambda lab: (lab[1][0].cpu is not Cpu.IDLE, -sum(stage.minutes for stage in lab[1]))))
+    return dict(sorted(labs.items(), key=lambda lab: start_order(lab[1])))
+
+
+def start_order(lab: Sequence[Stage]) -> tuple[bool, bool, int]:
+    """Idle stages need no lane. A stage that runs alone blocks its lane while it waits, so it starts late. Long labs start before short ones."""
+    return lab[0].cpu is not Cpu.IDLE, lab[0].cpu is Cpu.ALONE, -sum(stage.minutes for stage in lab)
