@@ -397,6 +397,10 @@ post_to_third() {
 
 # At least one of the two servers is a follower.
 step_password() {
+  # Until the first server is back, a pause of either other server loses the quorum.
+  expect_within 300 lists $third /v1/servers 3 '.member == "voter" and .state == "online"'
+  local before
+  before=$(api $third '/v1/audit?action=bootstrap.reset_password' | jq -e '.items | length')
   run 3 $third 'vt server reset-password you@example.test'
   run 4 $third 'sudo vt server reset-password typo@example.test'
   expect_text "$work/all" 'use one of: you@example.test'
@@ -407,7 +411,7 @@ step_password() {
     expect_exit 0 post_to_third /v1/auth/invitations/accept "{\"token\": \"$(sed -n 's/.*invite#//p' "$work/all")\", \"password\": \"$password\"}"
     expect_exit 0 post_to_third /v1/auth/login "{\"email\": \"you@example.test\", \"password\": \"$password\"}"
   done
-  expect_within 30 lists $third '/v1/audit?action=bootstrap.reset_password' 2 true
+  expect_within 30 lists $third '/v1/audit?action=bootstrap.reset_password' $((before + 2)) true
 }
 
 finish() {
