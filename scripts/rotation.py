@@ -8,7 +8,7 @@ from pathlib import Path
 
 from stage_table import Cpu, Stage, When, by_lab
 
-TURNS = 10
+TURNS = 14
 LANES = 2
 LAB_START_MINUTES = 2
 COUNTER = ".ci/landing"
@@ -42,13 +42,12 @@ def due(table: Sequence[Stage], landing: int) -> list[Stage]:
 
 
 def minutes(stages: Sequence[Stage]) -> float:
-    """Estimates a run as the runner schedules it. An idle stage gets no more than the lanes leave free."""
+    """Estimates a run as the runner schedules it."""
     lanes = [0] * LANES
     for lab in by_lab(stages).values():
         lanes.sort()
         lanes[0] += sum(stage.minutes for stage in lab if stage.cpu is Cpu.SHARED) + (LAB_START_MINUTES if lab[0].lab else 0)
-    alone, idle = (sum(stage.minutes for stage in stages if stage.cpu is cpu) for cpu in (Cpu.ALONE, Cpu.IDLE))
-    return alone + max(*lanes, (sum(lanes) + idle) / LANES)
+    return max(lanes) + sum(stage.minutes for stage in stages if stage.cpu is Cpu.ALONE)
 
 
 def plan(table: Sequence[Stage], landing: Landing, available_minutes: int) -> list[Stage]:

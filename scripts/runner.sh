@@ -34,7 +34,7 @@ run_stages() {
   trap "interrupt_labs $*" INT TERM HUP
   for line in "${labs[@]}"; do
     read -ra lab <<<"$line"
-    [ "$(cpu_of "${lab[1]}")" = idle ] || take_lane
+    take_lane
     run_lab "${lab[@]}" &
     exec 6>&-
   done

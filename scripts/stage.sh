@@ -47,12 +47,7 @@ if [ ${#needs[@]} -gt 0 ] && [ "${VT_TEST_FROM:-}" != end ]; then
   end_step
 fi
 # Where the kernel schedules each session as a group, -6 gives the stage the weight of a node's VMs, so that those of another lab cannot starve it.
-niceness=-6
-if [ "$(cpu_of "$name")" = idle ]; then
-  niceness=19
-  chrt --idle --pid 0 $$
-fi
-[ "$EUID" != 0 ] || [ ! -w /proc/self/autogroup ] || [ -z "${VT_TEST_STEPS:-}" ] || echo "$niceness" >/proc/self/autogroup
+[ "$EUID" != 0 ] || [ ! -w /proc/self/autogroup ] || [ -z "${VT_TEST_STEPS:-}" ] || echo -6 >/proc/self/autogroup
 if [[ $command = *e2e/* ]]; then
   export VT_TEST_STEPS VT_TEST_FROM VT_TEST_KEEP
   command="exec env $command"

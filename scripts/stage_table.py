@@ -15,7 +15,6 @@ class When(Enum):
 class Cpu(Enum):
     SHARED = "shared"
     ALONE = "alone"
-    IDLE = "idle"
 
 
 @dataclass(frozen=True)
@@ -67,6 +66,6 @@ def by_lab(stages: Sequence[Stage]) -> dict[str, list[Stage]]:
     return dict(sorted(labs.items(), key=lambda lab: start_order(lab[1])))
 
 
-def start_order(lab: Sequence[Stage]) -> tuple[bool, bool, int]:
-    """Idle stages need no lane. A stage that runs alone blocks its lane while it waits, so it starts late. Long labs start before short ones."""
-    return lab[0].cpu is not Cpu.IDLE, lab[0].cpu is Cpu.ALONE, -sum(stage.minutes for stage in lab)
+def start_order(lab: Sequence[Stage]) -> tuple[bool, int]:
+    """A stage that runs alone blocks its lane while it waits, so it starts late. Long labs start before short ones."""
+    return lab[0].cpu is Cpu.ALONE, -sum(stage.minutes for stage in lab)

@@ -17,7 +17,7 @@ def planned(number, changed, minutes):
 
 
 def test_turn_runs_even_without_time():
-    assert planned(11, ["a/File.java"], 0) == ["lint", "b"]
+    assert planned(rotation.TURNS + 1, ["a/File.java"], 0) == ["lint", "b"]
 
 
 def test_only_affected_stages_fill_the_remaining_time():
@@ -33,7 +33,6 @@ def test_estimate_overlaps_only_what_the_runner_overlaps():
     assert rotation.minutes([stage("a"), stage("b"), stage("c")]) == 20
     assert rotation.minutes([stage("a"), stage("b", cpu="alone")]) == 20
     assert rotation.minutes([stage("a", lab="x"), stage("b", lab="x")]) == 20 + rotation.LAB_START_MINUTES
-    assert rotation.minutes([stage("a"), stage("b"), stage("c", cpu="idle")]) == 15
 
 
 @pytest.fixture

@@ -59,8 +59,8 @@ def test_no_check_passes_on_any_error():
     assert found == [], "use expect_refusal, expect_exit or expect_no_match"
 
 
-def test_ten_landings_reach_every_stage_that_is_not_manual():
-    reached = {stage for number in range(37, 47) for stage in rotation.plan(TABLE, rotation.Landing(number, []), 0)}
+def test_one_rotation_reaches_every_stage_that_is_not_manual():
+    reached = {stage for number in range(37, 37 + rotation.TURNS) for stage in rotation.plan(TABLE, rotation.Landing(number, []), 0)}
     assert {stage.name for stage in TABLE if stage not in reached and stage.when is not When.DEFAULT} == {"kvm"}
 
 
