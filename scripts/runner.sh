@@ -146,7 +146,11 @@ run_stage() {
   wait "$child" || status=$?
   child=
   wait
-  [ $status != 124 ] || echo "FAILED: $1 did not finish in $limit minutes" >>"$file.log"
+  if [ $status = 124 ]; then
+    echo "FAILED: $1 did not finish in $limit minutes" >>"$file.log"
+    # The signal has also ended the roles that the stage started, so it could not continue.
+    stop_lab
+  fi
   # A journey that skipped every step, because $from is no longer one of them, has not passed.
   [ $status = 0 ] && ! prints ' started ' tail -n 1 "$file.steps" || outcome=failed
   echo "$outcome $((earlier + EPOCHSECONDS - began)) $commit" >"$file.result"

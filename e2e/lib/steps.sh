@@ -8,7 +8,8 @@
 export -n VT_TEST_STEPS VT_TEST_FROM VT_TEST_KEEP
 # Without these, an EXIT trap would see the status of the last command.
 trap 'exit 130' INT
-trap 'exit 143' TERM
+# timeout sends the signal twice, and the second one must not end the clean-up.
+trap 'trap : TERM; exit 143' TERM
 
 # record_step EVENT: VMs and roles are not children of the journey, so the CPU time is that of the whole machine.
 record_step() {

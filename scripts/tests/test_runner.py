@@ -113,6 +113,17 @@ def test_interrupted_run_removes_its_lab_and_resumes(runner):
     assert runner.run("a b c", "resume=yes") == (0, "up b1 b2 c1 c2 down")
 
 
+def test_lab_is_not_kept_after_the_time_limit(runner):
+    runner.on("a1", "exit 124")
+    assert runner.run("a b", "keep=yes") == (1, "up a1 down up b1 b2 down")
+
+
+def test_second_signal_does_not_end_the_clean_up(runner):
+    runner.on("a1", "kill $$")
+    runner.on("down", "kill $$; act cleaned")
+    assert runner.run("a") == (1, "up a1 down cleaned")
+
+
 def test_labs_run_concurrently(runner):
     runner.on("a1", "await 30 grep -q other1 events")
     runner.on("other1", "await 30 grep -q a1 events")
