@@ -14,7 +14,7 @@ client_host=4
 source e2e/postgres/common.sh
 source e2e/postgres/launch.sh
 
-all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console launch node_loss growth delete; }
+all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console launch node_loss lost_commits growth delete; }
 
 # with_input TEXT COMMAND...
 with_input() { "${@:2}" <<<"$1"; }
@@ -214,7 +214,7 @@ step_console() {
 
 # The node dies under writes. The database is restored in a VM on another node.
 step_node_loss() {
-  local writer pid acknowledged restored nodes=(3) nodes_online=2 agent_flags=()
+  local writer pid nodes=(3) nodes_online=2 agent_flags=()
   sql main 'DROP TABLE IF EXISTS ledger; CREATE TABLE ledger (n int)'
   rm -f "$home/ledger"
   write_ledger main 2000 >"$home/ledger" &
@@ -224,11 +224,15 @@ step_node_loss() {
   stop_role KILL agent-2
   for pid in $(vm_pids 2); do kill -KILL "$pid" 2>/dev/null || true; done
   wait $writer || true
-  acknowledged=$(tail -n 1 "$home/ledger")
   expect_within 120 online 1
   expect_within 60 api_has main '.status == "unavailable"'
   show 5 postgres fork main --as too-late
   show 0 postgres restore main --as recovered --wait --wait-timeout 10m
+}
+
+step_lost_commits() {
+  local acknowledged restored
+  acknowledged=$(tail -n 1 "$home/ledger")
   restored=$(sql recovered 'SELECT count(*) FROM ledger HAVING count(*) = max(n)')
   local lost=$(($(date -d "${acknowledged#*|}" +%s) - $(date -d "$(sed -n "s/^$restored|//p" "$home/ledger")" +%s)))
   say "   $restored of ${acknowledged%|*} commits were restored; $lost s were lost"

@@ -76,7 +76,9 @@ if [ "$selected" != fast ] && [ "$selected" != lint ]; then
 else
   need_packages build run test
 fi
-# The roles of a journey run for minutes, in which the optimizing compiler costs more than it saves. It gets only the hottest code.
+# The roles of a journey run for minutes, in which the optimizing compiler costs more than it saves. It gets only the hottest code,
+# and the other code does not collect profiles for it.
 export VT_JAVA_OPTIONS=${VT_JAVA_OPTIONS--XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=20000 -XX:Tier4CompileThreshold=400000 \
-  -XX:Tier4BackEdgeThreshold=400000 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining}
+  -XX:Tier4BackEdgeThreshold=400000 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -XX:TypeProfileLevel=0 \
+  -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileCheckcasts}
 run_stages $selected

@@ -13,19 +13,24 @@
 # The directories of a site host's cgroup. Without systemd on this machine, nspawn would put all site hosts in the caller's cgroup.
 sitehost_cgroups() {
   local hierarchy
-  for hierarchy in /sys/fs/cgroup /sys/fs/cgroup/unified /sys/fs/cgroup/systemd; do
+  for hierarchy in /sys/fs/cgroup{,/unified,/systemd,/cpu}; do
     [ ! -e "$hierarchy/cgroup.procs" ] || echo "$hierarchy/$(host "$1")"
   done
 }
 
 sitehost_up() {
-  local n=$1 dir=$home/sitehost-$1 lower cgroups
+  local n=$1 dir=$home/sitehost-$1 lower cgroups cgroup
   lower=$(e2e/sites/build-root.sh "${2:-installed}") || return
   mkdir -p "$dir"/{upper/etc,work,root}
   [ ! -f "/etc/netns/$(host "$n")/resolv.conf" ] || cp "/etc/netns/$(host "$n")/resolv.conf" "$dir/upper/etc/"
   [ -f "$dir/upper/etc/resolv.conf" ] || echo 'nameserver ::1' >"$dir/upper/etc/resolv.conf"
   mapfile -t cgroups < <(sitehost_cgroups "$n")
   mkdir -p "${cgroups[@]}"
+  # The weight that scripts/stage.sh gives a stage, so that the stage in another lane cannot starve the site host.
+  for cgroup in "${cgroups[@]}"; do
+    [ ! -f "$cgroup/cpu.shares" ] || echo 4096 >"$cgroup/cpu.shares"
+    [ ! -f "$cgroup/cpu.weight" ] || echo 400 >"$cgroup/cpu.weight"
+  done
   # The overlay is mounted in a namespace of its own, and so disappears with the site host.
   # shellcheck disable=SC2016 # expanded by the inner shell
   setsid unshare --mount --propagation private sh -ec '

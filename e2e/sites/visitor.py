@@ -48,7 +48,8 @@ def visit(address: str, hostname: str, entry: int) -> Visit:
 def main(address: str, hostname: str, stop_file: str) -> None:
     futures: list[Future[Visit]] = []
     with ThreadPoolExecutor(VISITORS) as pool:
-        while len(futures) < MAX_VISITS and not Path(stop_file).exists():
+        # A journey that fails removes the directory.
+        while len(futures) < MAX_VISITS and Path(stop_file).parent.exists() and not Path(stop_file).exists():
             # A visitor who waits sends no more requests, so a slow machine is not overloaded.
             if sum(not future.done() for future in futures) < VISITORS:
                 futures.append(pool.submit(visit, address, hostname, time.time_ns()))
