@@ -18,7 +18,7 @@ export PGPASSWORD=$password PGCONNECT_TIMEOUT=10
 edge=fd99::2
 sql() { on 1 psql -h "$edge" -U postgres -d postgres -X -q -At -v ON_ERROR_STOP=1 -c "$1"; }
 
-all_steps() { printf '%s\n' up serve database agent_killed backup restore move disk adopt; }
+all_steps() { printf '%s\n' up serve database agent_killed backup restore move disk restarted_disk adopt; }
 
 step_up() {
   join_machines
@@ -223,24 +223,28 @@ step_disk() {
   ssh-keygen -q -t ed25519 -N '' -f "$home/key"
   expect_exit 0 operator vms create own --image "$registry/dev/debian:12" --firmware uefi --ssh-key "$home/key.pub" --memory 1Gi --disk 4Gi --start
   expect_exit 0 operator wait vm own --wait-timeout 5m
-  address=$(operator vms describe own --json | jq -er .item.overlay_ipv6)
-  at=$(api /v1/nodes | jq -er --arg id "$(operator vms describe own --json | jq -er .item.node_id)" '.items[] | select(.id == $id) | .name[5:]')
+  locate_guest
   expect_within 900 prints '^own$' guest hostname
   expect_within 60 prints "$address" guest getent ahosts own.vm.vt.internal
   # The partition has grown to the VM's disk.
   expect_within 60 prints '^ *[34][.0-9]*G$' guest df -h --output=size /
 
   # What it joins is there after its next start, and it is still the same system.
-  local before
-  before=$(guest cat /etc/ssh/ssh_host_ed25519_key.pub)
+  guest cat /etc/ssh/ssh_host_ed25519_key.pub >"$home/host-key"
   expect_exit 0 operator networks create lan --cidr4 10.9.0.0/24
   expect_exit 0 operator vms stop own --grace 5m --yes
   expect_exit 0 operator wait vm own --for stopped --wait-timeout 6m
   expect_exit 0 operator networks join lan own --ipv4 10.9.0.7
   expect_exit 0 operator vms start own --yes
   expect_exit 0 operator wait vm own --wait-timeout 5m
+}
+
+step_restarted_disk() {
+  local before
+  locate_guest
   expect_within 900 prints 'inet 10\.9\.0\.7/24' guest ip -4 address show eth1
-  [ "$(guest cat /etc/ssh/ssh_host_ed25519_key.pub)" = "$before" ] || fail "the VM's host key is another one"
+  expect_exit 0 guest cat /etc/ssh/ssh_host_ed25519_key.pub
+  expect_equal "$(cat "$work/out")" "$(cat "$home/host-key")" "the VM's host key"
   expect_within 60 prints "$address" guest getent ahosts own.vm.vt.internal
 
   # It moves while it runs.
@@ -251,8 +255,14 @@ step_disk() {
   expect_within 60 prints "$before" guest cat /proc/sys/kernel/random/boot_id
   expect_exit 0 operator vms delete own --force --yes
 }
+
+# Sets the VM's $address, and $at to the host of its node.
+locate_guest() {
+  address=$(operator vms describe own --json | jq -er .item.overlay_ipv6)
+  at=$(api /v1/nodes | jq -er --arg id "$(operator vms describe own --json | jq -er .item.node_id)" '.items[] | select(.id == $id) | .name[5:]')
+}
 guest() { # COMMAND...: in the VM, from the host of its node
-  on "$at" ssh -6 -i "$home/key" -o BatchMode=yes -o ConnectTimeout=5 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR \
+  on "$at" ssh -6 -i "$home/key" -o BatchMode=yes -o ConnectTimeout=30 -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o LogLevel=ERROR \
     "debian@$address" "$@"
 }
 

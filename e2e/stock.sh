@@ -245,6 +245,8 @@ step_compose() {
   show 0 launch --dir "$home/stack" --hostname $host
   expect_no_match p4ssw0rd "$home/stack/vt.toml" "$work/all"
   expect_text "$home/stack/vt.toml" '^command = \["/bin/sh", "-c", "pg_isready"\]$'
+  # As in db/vt.toml: under emulation, initdb can take longer than the default.
+  printf '\n[processes.db.deploy]\nstartup_timeout_seconds = 600\n' >>"$home/stack/vt.toml"
   deploy_stack 0
   expect_within 120 prints '"greeting": "from .env".*"visits": 1' fetch "https://$host/visit"
   expect_exit 0 fetch --include "https://$host/"
