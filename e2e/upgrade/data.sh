@@ -108,7 +108,7 @@ step_sites() {
 step_billing() {
   use current
   billing_settings | diff "$home/billing" - >&2 || fail "the prices or the budget changed"
-  operator billing statement --json >"$work/statement.json"
+  operator billing statement --month "$(jq -r '.item.period_start[:7]' "$home/statement.json")" --json >"$work/statement.json"
   jq -es 'map(.item.lines | INDEX(.resource.id + .meter) | map_values(.amount | tonumber)) as [$before, $now]
     | ($before | add) > 0 and all($before | to_entries[]; $now[.key] >= .value)' "$home/statement.json" "$work/statement.json" >/dev/null ||
     fail "charges were lost: $(cat "$home/statement.json" "$work/statement.json")"
