@@ -328,6 +328,12 @@ public final class ControlPlane implements AutoCloseable {
         return domains.iam.denials;
     }
 
+    /** For tests, which call its parts directly. */
+    public <F extends Feature> F feature(Class<F> type) {
+        return type.cast(
+                domains.features.stream().filter(type::isInstance).findFirst().orElseThrow());
+    }
+
     /** For tests, which run its periodic work directly. */
     public IamDomain iam() {
         return domains.iam;

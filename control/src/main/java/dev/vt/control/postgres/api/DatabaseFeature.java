@@ -28,6 +28,7 @@ public final class DatabaseFeature implements Feature {
     private static final Access READ = Access.org("volumes:read");
     private static final Access WRITE = Access.org("volumes:write");
 
+    private final Services services;
     private final DatabaseHandlers databases;
     private final AttachmentHandlers attachments;
     private final RestoreHandlers restores;
@@ -42,9 +43,14 @@ public final class DatabaseFeature implements Feature {
         this.attachments = new AttachmentHandlers(services, views, policies);
         this.restores = new RestoreHandlers(services, views, deploys);
         this.switchovers = new SwitchoverHandler(services, views);
+        this.services = services;
         this.sealed = services.databases().sealedRecords();
         this.overview = new DatabaseOverview(services, views);
         this.reconciler = new DatabaseReconciler(services, attachments::moveAll);
+    }
+
+    public Services services() {
+        return services;
     }
 
     @Override

@@ -52,14 +52,23 @@ final class BaseBackups {
             return;
         }
         try {
-            String store = services.archives().storeFor(database).orElseThrow();
-            if (database.backups() == null || !database.backups().store().equals(store)) {
-                record(database, new Database.Backups(store, List.of()));
+            Optional<String> store = assignStore(database);
+            if (store.isPresent()) {
+                write(services.databases().get(database.id()), store.get(), instance);
             }
-            write(services.databases().get(database.id()), store, instance);
         } finally {
             slots.release();
         }
+    }
+
+    /** Returns the store to write to, or nothing if it or the database was removed after the backup became due. */
+    Optional<String> assignStore(Database database) {
+        Optional<String> store = services.archives().storeFor(database);
+        Database.Backups backups = database.backups();
+        if (store.isPresent() && (backups == null || !backups.store().equals(store.get()))) {
+            record(database, new Database.Backups(store.get(), List.of()));
+        }
+        return store.filter(_ -> services.databases().get(database.id()).phase() == Database.Phase.RUNNING);
     }
 
     private void write(Database database, String store, PostgresInstance instance) throws IOException {

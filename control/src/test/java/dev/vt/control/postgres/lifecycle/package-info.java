@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.postgres.lifecycle;
+
+import org.jspecify.annotations.NullMarked;
