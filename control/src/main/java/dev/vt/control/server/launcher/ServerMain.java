@@ -9,6 +9,7 @@ import dev.vt.control.cluster.membership.LeaderTerm;
 import dev.vt.control.cluster.store.DataDir;
 import dev.vt.control.cluster.store.DataDirBusyException;
 import dev.vt.control.cluster.store.RaftFile;
+import dev.vt.control.cluster.time.GuardedClock;
 import dev.vt.control.crypto.ca.RaftTls;
 import dev.vt.control.crypto.ca.ServerIdentity;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
@@ -126,7 +127,7 @@ public final class ServerMain {
     }
 
     private static int serve(ServerConfig config, CountDownLatch stop) {
-        Clock clock = Clock.systemUTC();
+        Clock clock = new GuardedClock(Clock.systemUTC(), System::nanoTime);
         SecureRandom random = new SecureRandom();
         IdSource ids = Ids.uuidV7(clock, random);
         try (DataDir dataDir = DataDir.open(config.dataDir())) {

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.cluster.time;
+
+import org.jspecify.annotations.NullMarked;
