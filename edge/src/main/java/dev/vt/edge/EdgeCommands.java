@@ -103,7 +103,7 @@ public final class EdgeCommands {
             throws IOException {
         Optional<EdgeIdentity> already = EdgeIdentity.load(dataDir);
         boolean expired = already.isPresent()
-                && CertificateRenewal.isBeyondRenewal(
+                && CertificateRenewal.isLongExpired(
                         EdgeIdentity.files(dataDir), Clock.systemUTC().instant());
         if (already.isPresent() && !expired) {
             out().println("already enrolled as " + already.get().edgeId());

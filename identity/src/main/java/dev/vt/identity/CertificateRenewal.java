@@ -34,13 +34,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class CertificateRenewal implements MemberCredentials, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CertificateRenewal.class);
-    /** How long after its expiry a certificate can still be renewed. */
+    /** How long after its expiry a certificate is renewed without an operator's approval. */
     private static final Duration GRACE = Duration.ofDays(7);
 
     private static final Duration MAX_PERIOD = Duration.ofHours(1);
     private static final Duration MIN_PERIOD = Duration.ofMillis(100);
-    /** The check interval during a CA rotation, when the CA that signed the certificate is about to be removed. */
-    private static final Duration ROTATION_PERIOD = Duration.ofSeconds(10);
+    /** The check interval when the certificate has expired, or the CA that signed it is about to be removed. */
+    private static final Duration URGENT_PERIOD = Duration.ofSeconds(10);
 
     private static final int MAX_AUTHORITIES = 4;
     private static final Duration MAX_CLOSE = Duration.ofSeconds(5);
@@ -71,7 +71,7 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     private volatile boolean closed;
 
     /**
-     * @param enrollCommand the command that an operator must run once renewal is impossible, for example {@code vt agent
+     * @param enrollCommand the command that an operator runs to give the machine a new identity, such as {@code vt agent
      *     enroll --data-dir D …}
      */
     public CertificateRenewal(
@@ -128,16 +128,16 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     }
 
     /**
-     * Returns whether an enrolled machine's certificate expired too long ago to be renewed. The machine can then enroll
-     * again with a new identity.
+     * Returns whether an enrolled machine's certificate expired too long ago to be renewed without approval. The
+     * machine may then also enroll with a new identity.
      *
      * @throws IdentityException if there is no certificate
      */
-    public static boolean isBeyondRenewal(MemberFiles files, Instant now) {
-        return isBeyondRenewal(files.readCertificate(), now);
+    public static boolean isLongExpired(MemberFiles files, Instant now) {
+        return isLongExpired(files.readCertificate(), now);
     }
 
-    private static boolean isBeyondRenewal(X509Certificate certificate, Instant now) {
+    private static boolean isLongExpired(X509Certificate certificate, Instant now) {
         return now.isAfter(certificate.getNotAfter().toInstant().plus(GRACE));
     }
 
@@ -169,12 +169,12 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
      * Returns the check interval: a sixtieth of the lifetime, at most an hour, which allows many retries before expiry.
      */
     private Duration period() {
-        if (!authorities.isIssuerOf(identity.certificate())) {
-            return ROTATION_PERIOD;
-        }
-        Duration part = life(identity.certificate()).dividedBy(60);
-        if (part.compareTo(MAX_PERIOD) > 0) {
-            return MAX_PERIOD;
+        X509Certificate held = identity.certificate();
+        boolean expired = clock.instant().isAfter(held.getNotAfter().toInstant());
+        Duration max = expired || !authorities.isIssuerOf(held) ? URGENT_PERIOD : MAX_PERIOD;
+        Duration part = life(held).dividedBy(60);
+        if (part.compareTo(max) > 0) {
+            return max;
         }
         return part.compareTo(MIN_PERIOD) < 0 ? MIN_PERIOD : part;
     }
@@ -182,20 +182,22 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     private void check() throws InterruptedException {
         X509Certificate held = identity.certificate();
         Instant now = clock.instant();
-        if (isBeyondRenewal(held, now)) {
-            log.error(
-                    "the certificate expired more than {} days ago and cannot be renewed; VMs and connections keep running; enroll again: {}",
-                    GRACE.toDays(),
-                    enrollCommand);
-            conditions = Map.of("certificate_expired", "enroll again: " + enrollCommand);
-        } else if (isDue(held, now) || !authorities.isIssuerOf(held)) {
-            try {
-                renew();
-                conditions = Map.of();
-            } catch (RenewalException | IdentityException e) {
-                log.warn("certificate renewal failed, will retry until={}", held.getNotAfter(), e);
-                conditions = Map.of("certificate_renewal_failed", String.valueOf(e.getMessage()));
+        if (!isDue(held, now) && authorities.isIssuerOf(held)) {
+            conditions = Map.of();
+            return;
+        }
+        try {
+            renew();
+            conditions = Map.of();
+        } catch (RenewalException | IdentityException e) {
+            String reason = String.valueOf(e.getMessage());
+            Map<String, String> failed = isLongExpired(held, now)
+                    ? Map.of("certificate_expired", reason + "; or, to join as a new machine: " + enrollCommand)
+                    : Map.of("certificate_renewal_failed", reason);
+            if (!failed.equals(conditions)) {
+                log.warn("cannot renew the certificate, will retry expiry={} {}", held.getNotAfter(), failed, e);
             }
+            conditions = failed;
         }
     }
 

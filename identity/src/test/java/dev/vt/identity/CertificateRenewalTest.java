@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import javax.security.auth.x500.X500Principal;
@@ -277,15 +278,23 @@ class CertificateRenewalTest {
     }
 
     @Test
-    void afterSevenDaysRenewalStopsAndReportsHowToEnroll() throws IOException {
-        enrol(Duration.ofDays(-8));
-        assertThat(CertificateRenewal.isBeyondRenewal(files(), Instant.now())).isTrue();
-        try (CertificateRenewal renewal = renewal(CurrentIdentity.open(files()), this::sign)) {
+    void aLongExpiredCertificateIsRenewedSoonAfterTheServerAgrees() throws IOException {
+        enrol(Duration.ofDays(-400));
+        assertThat(CertificateRenewal.isLongExpired(files(), Instant.now())).isTrue();
+        AtomicBoolean approved = new AtomicBoolean();
+        try (CertificateRenewal renewal = renewal(CurrentIdentity.open(files()), request -> {
+            if (!approved.get()) {
+                throw new RenewalException("vt nodes activate", null);
+            }
+            return sign(request);
+        })) {
             renewal.start();
             await(() -> renewal.conditions().containsKey("certificate_expired"));
-            assertThat(renewal.conditions().get("certificate_expired")).contains("vt agent enroll");
+            assertThat(renewal.conditions().get("certificate_expired")).contains("nodes activate", "vt agent enroll");
+            approved.set(true);
+            await(() -> renewal.conditions().isEmpty());
         }
-        assertThat(asked).isEmpty();
+        assertThat(CertificateRenewal.isLongExpired(files(), Instant.now())).isFalse();
     }
 
     /**

@@ -79,7 +79,7 @@ public final class AgentCommands {
             Map<String, String> labels) {
         try {
             Optional<NodeIdentity> already = NodeIdentity.load(dataDir);
-            if (already.isPresent() && !isBeyondRenewal(dataDir)) {
+            if (already.isPresent() && !isLongExpired(dataDir)) {
                 out().println("already enrolled as " + already.get().nodeId());
                 return OK;
             }
@@ -102,9 +102,9 @@ public final class AgentCommands {
         }
     }
 
-    /** A node whose certificate can no longer be renewed enrolls with a new identity. */
-    private static boolean isBeyondRenewal(Path dataDir) {
-        return CertificateRenewal.isBeyondRenewal(
+    /** A node whose certificate expired long ago may enroll with a new identity. */
+    private static boolean isLongExpired(Path dataDir) {
+        return CertificateRenewal.isLongExpired(
                 NodeIdentity.files(dataDir), Clock.systemUTC().instant());
     }
 

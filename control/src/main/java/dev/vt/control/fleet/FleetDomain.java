@@ -105,7 +105,8 @@ public final class FleetDomain {
                         () -> cluster.config.get().network(),
                         clock),
                 gossip,
-                new DoctorFeature(cluster, peers.isRaft(), nodes, heartbeats, conditions, gossip, backups, disks),
+                new DoctorFeature(
+                        cluster, peers.isRaft(), nodes, edges, heartbeats, conditions, gossip, backups, disks),
                 new Leases(),
                 new RegionAssignment(mutations, nodes, edges, cluster.servers),
                 new EdgeFeature(mutations, state, edges, presence, clock),
@@ -138,14 +139,13 @@ public final class FleetDomain {
 
     public CertificateRenewer renewer() {
         return new CertificateRenewer(
-                context.state(),
+                context,
                 cluster.clusters,
                 nodes,
                 edges,
                 cluster.authorities,
                 () -> cluster.config.get().certificates().overlap(),
-                cluster.metrics,
-                context.clock());
+                cluster.metrics);
     }
 
     /** Returns the reconcilers that belong to no feature. */

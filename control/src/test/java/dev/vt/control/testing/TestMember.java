@@ -16,12 +16,15 @@ import dev.vt.api.proto.ToEdge;
 import dev.vt.api.proto.ToNode;
 import dev.vt.control.crypto.ca.TestRequests;
 import dev.vt.kernel.Json;
+import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -36,7 +39,12 @@ import org.jspecify.annotations.Nullable;
 /** A client of a test server's gRPC port that uses TLS, as an agent or an edge does. */
 public final class TestMember implements AutoCloseable {
     /** The gRPC port of a server, and the data directory that holds its CA certificate. */
-    private record Target(Path dataDir, int grpcPort) {}
+    private record Target(
+            Path dataDir, int grpcPort, @Nullable SocketAddress source) {
+        Target(Path dataDir, int grpcPort) {
+            this(dataDir, grpcPort, null);
+        }
+    }
 
     private final Target server;
     private final KeyPair pair;
@@ -54,6 +62,13 @@ public final class TestMember implements AutoCloseable {
     public static TestMember stranger(TestServer server) {
         return new TestMember(
                 new Target(server.dataDir(), server.control().grpcPort()), TestRequests.keyPair("secp256r1"), null);
+    }
+
+    /** A stranger whose address is not the server's. */
+    public static TestMember remoteStranger(TestServer server) {
+        Target target =
+                new Target(server.dataDir(), server.control().grpcPort(), new InetSocketAddress("127.0.0.2", 0));
+        return new TestMember(target, TestRequests.keyPair("secp256r1"), null);
     }
 
     /** Enrolls with one of several servers. */
@@ -234,6 +249,13 @@ public final class TestMember implements AutoCloseable {
                         certificate(identity.getCertificateDer().toByteArray()));
             }
             return NettyChannelBuilder.forAddress("localhost", server.grpcPort())
+                    .localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
+                        @Override
+                        public @Nullable SocketAddress createSocketAddress(
+                                SocketAddress remote, Attributes attributes) {
+                            return server.source();
+                        }
+                    })
                     .overrideAuthority("localhost")
                     .userAgent("test-" + UUID.randomUUID())
                     .sslContext(tls.build())

@@ -1,6 +1,7 @@
 package dev.vt.control.fleet.doctor;
 
 import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.cluster.time.GuardedClock;
 import dev.vt.control.fleet.diskspace.MachineDisk;
 import dev.vt.control.fleet.gossip.ClusterMembers;
 import dev.vt.control.fleet.node.NodeSignals;
@@ -10,6 +11,7 @@ import dev.vt.gossip.MemberState;
 import dev.vt.kernel.DiskUsage;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,8 @@ final class ClusterChecks {
     /**
      * @param version this server's
      * @param missingAddress the address that this server advertises, if its machine does not have it
+     * @param jump the jump of its system clock that this server is ignoring
+     * @param awaitingApproval the nodes and edges that are back with a certificate that expired long ago
      */
     record Facts(
             Instant now,
@@ -48,7 +52,9 @@ final class ClusterChecks {
             ClusterMembers members,
             BackupFacts backups,
             List<MachineDisk> disks,
-            Optional<String> missingAddress) {}
+            Optional<String> missingAddress,
+            Optional<GuardedClock.Jump> jump,
+            List<Subject> awaitingApproval) {}
 
     private ClusterChecks() {}
 
@@ -56,6 +62,9 @@ final class ClusterChecks {
         return Stream.of(
                         voters(facts),
                         nodes(facts),
+                        facts.awaitingApproval().stream()
+                                .map(ClusterChecks::approval)
+                                .toList(),
                         disks(facts),
                         ports(facts),
                         clocks(facts),
@@ -115,6 +124,13 @@ final class ClusterChecks {
                         .about(Subject.Kind.NODE, node.name()))
                 .toList();
         return orOk(found, "nodes", "all active nodes are online");
+    }
+
+    private static Check approval(Subject machine) {
+        String kind = machine.kind() == Subject.Kind.NODE ? "node" : "edge";
+        String text = kind + " " + machine.name()
+                + " is back with an expired certificate; activate it if the machine is still yours, or else revoke it";
+        return new Check("nodes", Check.Verdict.FAIL, text, "vt " + kind + "s activate " + machine.name(), machine);
     }
 
     private static List<Check> disks(Facts facts) {
@@ -203,6 +219,7 @@ final class ClusterChecks {
 
     private static List<Check> clocks(Facts facts) {
         List<Check> found = new ArrayList<>();
+        facts.jump().map(ClusterChecks::clockJump).ifPresent(found::add);
         for (NodeFacts node : heard(facts)) {
             node.signals().conditions().stream()
                     .filter(condition -> condition.code() == NodeSignals.Code.CLOCK_OFFSET)
@@ -214,6 +231,16 @@ final class ClusterChecks {
                             .about(Subject.Kind.NODE, node.name())));
         }
         return orOk(found, "clocks", "the clocks of all connected nodes agree with this server's");
+    }
+
+    private static Check clockJump(GuardedClock.Jump jump) {
+        Instant from = jump.at().truncatedTo(ChronoUnit.SECONDS);
+        Instant to = jump.at().plus(jump.size()).truncatedTo(ChronoUnit.SECONDS);
+        return Check.fail(
+                "clocks",
+                "this server's system clock jumped from " + from + " to " + to + "; vt ignores the jump until "
+                        + jump.acceptedAt().truncatedTo(ChronoUnit.SECONDS),
+                "timedatectl set-ntp true; only if the new time is right: systemctl restart vt-server");
     }
 
     private static List<Check> versions(Facts facts) {

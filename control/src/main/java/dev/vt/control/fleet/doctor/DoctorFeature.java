@@ -5,7 +5,10 @@ import dev.vt.control.cluster.backup.ClusterBackups;
 import dev.vt.control.cluster.continuousbackup.ContinuousBackupFeature;
 import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.membership.ClusterCondition;
+import dev.vt.control.cluster.time.GuardedClock;
+import dev.vt.control.crypto.ca.LateRenewals;
 import dev.vt.control.fleet.diskspace.MachineDisks;
+import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.fleet.gossip.GossipFeature;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.NodeConditions;
@@ -19,9 +22,12 @@ import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.overview.OverviewSource;
+import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.Feature;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Collects the facts for {@link ClusterChecks}, and serves the result. */
 public final class DoctorFeature implements Feature {
@@ -31,6 +37,7 @@ public final class DoctorFeature implements Feature {
     private final ClusterDomain cluster;
     private final boolean raft;
     private final Nodes nodes;
+    private final Edges edges;
     private final Heartbeats heartbeats;
     private final NodeConditions conditions;
     private final GossipFeature gossip;
@@ -41,6 +48,7 @@ public final class DoctorFeature implements Feature {
             ClusterDomain cluster,
             boolean raft,
             Nodes nodes,
+            Edges edges,
             Heartbeats heartbeats,
             NodeConditions conditions,
             GossipFeature gossip,
@@ -50,6 +58,7 @@ public final class DoctorFeature implements Feature {
         this.cluster = cluster;
         this.raft = raft;
         this.nodes = nodes;
+        this.edges = edges;
         this.heartbeats = heartbeats;
         this.conditions = conditions;
         this.gossip = gossip;
@@ -115,6 +124,20 @@ public final class DoctorFeature implements Feature {
                                 .toList(),
                         new ClusterBackups(cluster.store).lastSucceededAt()),
                 disks.all(),
-                gossip.missingAddress().map(InetAddress::getHostAddress));
+                gossip.missingAddress().map(InetAddress::getHostAddress),
+                cluster.context.clock() instanceof GuardedClock guarded ? guarded.jump() : Optional.empty(),
+                awaitingApproval());
+    }
+
+    private List<Subject> awaitingApproval() {
+        LateRenewals late =
+                new LateRenewals(cluster.store, cluster.context.clock().instant());
+        Stream<Subject> waitingNodes = nodes.all().stream()
+                .filter(node -> node.state() != Admission.REVOKED && late.isWaiting(node.id()))
+                .map(node -> Subject.inCluster(Subject.Kind.NODE, node.id(), node.name()));
+        Stream<Subject> waitingEdges = edges.all().stream()
+                .filter(edge -> !edge.isRevoked() && late.isWaiting(edge.id()))
+                .map(edge -> Subject.inCluster(Subject.Kind.EDGE, edge.id(), edge.name()));
+        return Stream.concat(waitingNodes, waitingEdges).toList();
     }
 }

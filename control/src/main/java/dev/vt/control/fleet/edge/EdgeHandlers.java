@@ -1,6 +1,7 @@
 package dev.vt.control.fleet.edge;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.crypto.ca.LateRenewals;
 import dev.vt.control.fleet.edge.EdgeState.Admission;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
@@ -77,10 +78,12 @@ final class EdgeHandlers {
                     boolean changed = draft.decided(
                             EdgeDecider.decide(edge.status(), new EdgeCommand.Admit(wanted, body.reason())),
                             event -> Edges.encode(edge.id(), event));
-                    if (changed) {
+                    boolean approved = wanted == Admission.ACTIVE
+                            && new LateRenewals(state, draft.now()).approve(draft, edge.id());
+                    if (changed || approved) {
+                        String summary = changed ? edge.state() + " -> " + wanted.wire() : LateRenewals.APPROVED;
                         Audit.allowed(draft, call, call.endpoint().operation(), edge.id());
-                        draft.change(
-                                Change.update("edge", edge.id(), edge.name(), edge.state() + " -> " + wanted.wire()));
+                        draft.change(Change.update("edge", edge.id(), edge.name(), summary));
                     }
                 },
                 id -> edges.find(id).map(this::show));

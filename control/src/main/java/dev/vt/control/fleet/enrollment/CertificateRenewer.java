@@ -6,6 +6,7 @@ import dev.vt.control.crypto.ca.AuthoritySet;
 import dev.vt.control.crypto.ca.CertificateAuthority;
 import dev.vt.control.crypto.ca.InvalidRequestException;
 import dev.vt.control.crypto.ca.KnownCertificate;
+import dev.vt.control.crypto.ca.LateRenewals;
 import dev.vt.control.crypto.ca.MemberIdentity;
 import dev.vt.control.crypto.ca.RenewedCertificate;
 import dev.vt.control.fleet.edge.Edge;
@@ -14,6 +15,7 @@ import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.eventlog.SideOperation;
@@ -50,13 +52,15 @@ public final class CertificateRenewer {
     private static final Logger log = LoggerFactory.getLogger(CertificateRenewer.class);
     private static final String KIND = "member_certificate";
     /**
-     * How long an expired certificate can still be renewed. After that, the caller could be anyone who found the disk.
+     * How long an expired certificate is renewed without approval. After that, the caller could be anyone who found the
+     * disk.
      */
     private static final Duration GRACE = Duration.ofDays(7);
 
     private static final byte[] PROOF = "vt-renew-v1\0".getBytes(StandardCharsets.US_ASCII);
 
     private final StateReader state;
+    private final SystemMutations system;
     private final Clusters clusters;
     private final Nodes nodes;
     private final Edges edges;
@@ -67,33 +71,34 @@ public final class CertificateRenewer {
 
     /** @param overlap how long the old certificate stays valid alongside the new one; read on each renewal */
     public CertificateRenewer(
-            StateReader state,
+            ServerContext context,
             Clusters clusters,
             Nodes nodes,
             Edges edges,
             Supplier<AuthoritySet> authorities,
             Supplier<Duration> overlap,
-            RenewalObserver observer,
-            Clock clock) {
-        this.state = state;
+            RenewalObserver observer) {
+        this.state = context.state();
+        this.system = context.system();
         this.clusters = clusters;
         this.nodes = nodes;
         this.edges = edges;
         this.authorities = authorities;
         this.overlap = overlap;
         this.observer = observer;
-        this.clock = clock;
+        this.clock = context.clock();
     }
 
     /**
      * @param certificateDer the current certificate
      * @param requestDer the PKCS#10 request for the new key
      * @param proof the old key's signature over the request
+     * @param local whether the request comes from this server's own machine, which needs no approval
      * @throws ProblemException {@code invalid_argument}; {@code unauthorized} if the certificate is not the member's,
-     *     or is too old; {@code forbidden} if the member is revoked; {@code invalid_state} if it is too early;
+     *     or needs approval; {@code forbidden} if the member is revoked; {@code invalid_state} if it is too early;
      *     {@code no_leader}
      */
-    public X509Certificate renew(byte[] certificateDer, byte[] requestDer, byte[] proof) {
+    public X509Certificate renew(byte[] certificateDer, byte[] requestDer, byte[] proof, boolean local) {
         String kind = "unknown";
         try {
             X509Certificate presented = parse(certificateDer)
@@ -108,14 +113,15 @@ public final class CertificateRenewer {
                 throw unauthorized("the request is not signed by the certificate's key");
             }
             kind = member.kind();
-            return renew(member, presented, next, requestDer);
+            return renew(member, presented, next, requestDer, local);
         } catch (ProblemException e) {
             observer.renewed(kind, e.problem().code().code());
             throw e;
         }
     }
 
-    private X509Certificate renew(MemberIdentity member, X509Certificate presented, PublicKey next, byte[] requestDer) {
+    private X509Certificate renew(
+            MemberIdentity member, X509Certificate presented, PublicKey next, byte[] requestDer, boolean local) {
         if (isRevoked(member)) {
             throw new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "the " + member.kind() + " is revoked"));
         }
@@ -128,6 +134,9 @@ public final class CertificateRenewer {
             return answered.get();
         }
         checkTime(presented, known);
+        if (!local) {
+            requireApprovalIfLate(member, presented);
+        }
         if (presented.getPublicKey().equals(next)) {
             throw new ProblemException(
                     Problem.of(ErrorCode.INVALID_ARGUMENT, "csr_der: the new key must differ from the current key"));
@@ -167,6 +176,7 @@ public final class CertificateRenewer {
                         member.kind(),
                         clusters.require().id());
         issued.set(certificate);
+        LateRenewals.clear(draft, member.id());
         Instant ends = certificate.getNotAfter().toInstant();
         draft.side(new SideOperation.Put(KIND, key(member), encoded(certificate), ends.plus(GRACE)));
         return new RenewedCertificate(
@@ -197,13 +207,6 @@ public final class CertificateRenewer {
         }
         Instant from = presented.getNotBefore().toInstant();
         Instant ends = presented.getNotAfter().toInstant();
-        if (now.isAfter(ends.plus(GRACE))) {
-            throw new ProblemException(Problem.of(
-                            ErrorCode.UNAUTHORIZED,
-                            "the certificate expired more than " + GRACE.toDays()
-                                    + " days ago; the machine must enroll again")
-                    .withHint("create a token with vt nodes tokens create, and enroll again"));
-        }
         // Limits renewals so that a key holder cannot flood the event log. A certificate from a CA that no longer
         // issues can be replaced early, once.
         if (authorities.get().issuer().signed(presented)
@@ -212,6 +215,20 @@ public final class CertificateRenewer {
                     ErrorCode.INVALID_STATE,
                     "the certificate cannot be renewed before half of its lifetime has passed"));
         }
+    }
+
+    private void requireApprovalIfLate(MemberIdentity member, X509Certificate presented) {
+        LateRenewals late = new LateRenewals(state, clock.instant());
+        Instant limit = presented.getNotAfter().toInstant().plus(GRACE);
+        if (!clock.instant().isAfter(limit) || late.isApproved(member.id())) {
+            return;
+        }
+        SystemMutations.Outcome outcome = system.onAnyServer("renewal", draft -> late.request(draft, member.id()));
+        if (outcome instanceof SystemMutations.Outcome.Refused(Problem problem)) {
+            throw new ProblemException(problem);
+        }
+        throw unauthorized("the certificate expired more than " + GRACE.toDays()
+                + " days ago; an operator must approve its renewal: vt " + member.kind() + "s activate " + member.id());
     }
 
     private Optional<X509Certificate> storedCertificate(MemberIdentity member) {

@@ -1,6 +1,7 @@
 package dev.vt.control.fleet.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.crypto.ca.LateRenewals;
 import dev.vt.control.fleet.node.NodeState.Admission;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
@@ -230,9 +231,15 @@ final class NodeHandlers {
                     draft.target(node.key(), node.row().resourceVersion())
                             .id("node", node.id())
                             .resource(node.id());
-                    if (decided(draft, node, command.apply(node))) {
+                    NodeCommand wanted = command.apply(node);
+                    boolean changed = decided(draft, node, wanted);
+                    boolean approved = wanted instanceof NodeCommand.Admit admit
+                            && admit.wanted() == Admission.ACTIVE
+                            && new LateRenewals(state, draft.now()).approve(draft, node.id());
+                    if (changed || approved) {
+                        String text = changed ? summary.apply(node) : LateRenewals.APPROVED;
                         Audit.allowed(draft, call, action, node.id());
-                        draft.change(Change.update("node", node.id(), node.name(), summary.apply(node)));
+                        draft.change(Change.update("node", node.id(), node.name(), text));
                     }
                 },
                 id -> nodes.find(id).map(this::show));

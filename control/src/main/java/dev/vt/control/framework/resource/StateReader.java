@@ -13,7 +13,7 @@ public interface StateReader extends ReadBarrier {
     /** Runs queries over the live views in one read-only transaction. */
     <T> T read(Function<Handle, T> query);
 
-    /** Returns a side record unless it has expired. */
+    /** Returns a side record. An expired one remains until a later append removes it. */
     Optional<SideRecord> side(String kind, String key);
 
     /** Returns at most {@code limit} events after {@code afterEventId}, in order. */

@@ -94,7 +94,8 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
                         .setCertificateDer(ByteString.copyFrom(renewer.renew(
                                         request.getCertificateDer().toByteArray(),
                                         request.getCsrDer().toByteArray(),
-                                        request.getProof().toByteArray())
+                                        request.getProof().toByteArray(),
+                                        PeerAuthenticator.isLocal())
                                 .getEncoded()))
                         .build());
     }

@@ -21,6 +21,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -45,6 +46,8 @@ public final class PeerAuthenticator implements ServerInterceptor {
     private static final Context.Key<Boolean> PASSED_ON = Context.keyWithDefault("vt-passed-on", false);
 
     private static final Context.Key<String> ADDRESS = Context.keyWithDefault("vt-address", "unknown");
+
+    private static final Context.Key<Boolean> LOCAL = Context.keyWithDefault("vt-local", false);
 
     private static final Map<String, String> KIND_OF_SERVICE = Map.of(
             NodePlaneGrpc.SERVICE_NAME,
@@ -99,6 +102,17 @@ public final class PeerAuthenticator implements ServerInterceptor {
         return ADDRESS.get();
     }
 
+    /** Returns whether the caller of the enrollment service runs on this machine. */
+    static boolean isLocal() {
+        return LOCAL.get();
+    }
+
+    private static boolean isOwnAddress(ServerCall<?, ?> call, InetAddress address) {
+        return address.equals(InetAddress.getLoopbackAddress())
+                || (call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR) instanceof InetSocketAddress own
+                        && address.equals(own.getAddress()));
+    }
+
     @Override
     public <I, O> ServerCall.Listener<I> interceptCall(
             ServerCall<I, O> call, Metadata headers, ServerCallHandler<I, O> next) {
@@ -116,7 +130,8 @@ public final class PeerAuthenticator implements ServerInterceptor {
             Context context =
                     Context.current().withValue(PASSED_ON, headers.containsKey(EnrollmentForwarder.PASSED_ON));
             if (call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress remote) {
-                context = context.withValue(ADDRESS, remote.getAddress().getHostAddress());
+                context = context.withValue(ADDRESS, remote.getAddress().getHostAddress())
+                        .withValue(LOCAL, isOwnAddress(call, remote.getAddress()));
             }
             return Contexts.interceptCall(context, call, headers, next);
         }

@@ -32,7 +32,17 @@ class ClusterChecksTest {
             List<Servers.Server> servers, ClusterChecks.BackupFacts backups, ClusterChecks.NodeFacts... nodes) {
         ClusterMembers members = new ClusterMembers("srv_0", null, List.of(), 0, 0);
         return ClusterChecks.of(new ClusterChecks.Facts(
-                        NOW, "2", true, servers, List.of(nodes), members, backups, List.of(), Optional.empty()))
+                        NOW,
+                        "2",
+                        true,
+                        servers,
+                        List.of(nodes),
+                        members,
+                        backups,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of()))
                 .stream()
                 .filter(check -> check.verdict() != Check.Verdict.OK)
                 .map(check -> check.verdict() + " " + check.name() + ": " + check.fix())
@@ -60,7 +70,17 @@ class ClusterChecksTest {
         ClusterMembers members = new ClusterMembers("srv_0", null, List.of(), 0, 0);
         ClusterChecks.BackupFacts backups = new ClusterChecks.BackupFacts(true, List.of(), Optional.empty());
         assertThat(ClusterChecks.of(new ClusterChecks.Facts(
-                        NOW, "2", false, List.of(), List.of(), members, backups, disks, Optional.empty())))
+                        NOW,
+                        "2",
+                        false,
+                        List.of(),
+                        List.of(),
+                        members,
+                        backups,
+                        disks,
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of())))
                 .filteredOn(check -> check.name().equals("disks"))
                 .extracting(check -> check.verdict() + " " + check.text())
                 .containsExactly(
@@ -87,7 +107,9 @@ class ClusterChecksTest {
                 new ClusterMembers("srv_0", null, List.of(), 0, 0),
                 new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()),
                 List.of(),
-                Optional.of("192.0.2.1"));
+                Optional.of("192.0.2.1"),
+                Optional.empty(),
+                List.of());
         return ClusterChecks.of(facts).stream()
                 .filter(check -> check.name().equals("ports"))
                 .findFirst()

@@ -81,7 +81,7 @@ class RenewalTest {
     }
 
     private ByteString renew(RenewRequest request) {
-        try (TestMember stranger = TestMember.stranger(server)) {
+        try (TestMember stranger = TestMember.remoteStranger(server)) {
             return EnrollmentGrpc.newBlockingStub(stranger.channel())
                     .renew(request)
                     .getCertificateDer();
@@ -222,8 +222,58 @@ class RenewalTest {
             RenewRequest tooLate = request(late, key());
             assertThat(refusal(tooLate)).isEqualTo("unauthorized");
             StatusRuntimeException refused = catchThrowableOfType(StatusRuntimeException.class, () -> renew(tooLate));
-            assertThat(refused.getStatus().getDescription()).contains("must enroll again");
+            assertThat(refused.getStatus().getDescription()).contains("vt nodes activate " + late.id());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "edge"})
+    void aLongAbsentMemberReturnsOnceAnOperatorActivatesIt(String kind) {
+        server.advance(Duration.ofDays(-20));
+        try (TestMember member = TestMember.enrolled(server, kind, "m1")) {
+            String activate = "/v1/" + kind + "s/" + member.id() + "/activate";
+            String fix = "vt " + kind + "s activate m1";
+            server.advance(Duration.ofDays(39));
+            server.operator().post(activate, Json.object());
+            assertThat(refusal(request(member, key())))
+                    .as("not approved in advance")
+                    .isEqualTo("unauthorized");
+            assertThat(doctorsFixes()).contains(fix);
+
+            assertThat(server.operator().post(activate, Json.object()).receiptStatus())
+                    .isEqualTo("applied");
+            assertThat(doctorsFixes()).doesNotContain(fix);
+            server.advance(Duration.ofDays(2));
+            assertThat(refusal(request(member, key())))
+                    .as("the approval has lapsed")
+                    .isEqualTo("unauthorized");
+
+            server.operator().post(activate, Json.object());
+            try (TestMember again = renewed(member, key())) {
+                (kind.equals("node") ? again.hello() : again.follow()).next();
+            }
+            assertThat(doctorsFixes()).doesNotContain(fix);
+        }
+    }
+
+    @Test
+    void theServersOwnMachineNeedsNoApproval() {
+        try (TestMember node = TestMember.enrolled(server, "node", "n1");
+                TestMember local = TestMember.stranger(server)) {
+            server.advance(Duration.ofDays(60));
+            RenewRequest request = request(node, key());
+            assertThat(refusal(request)).isEqualTo("unauthorized");
+
+            assertThat(EnrollmentGrpc.newBlockingStub(local.channel())
+                            .renew(request)
+                            .getCertificateDer())
+                    .isNotEmpty();
+            assertThat(doctorsFixes()).doesNotContain("vt nodes activate n1");
+        }
+    }
+
+    private List<String> doctorsFixes() {
+        return server.operator().get("/v1/cluster/doctor").json().findValuesAsText("fix");
     }
 
     @ParameterizedTest
