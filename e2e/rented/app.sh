@@ -89,7 +89,9 @@ step_private_range() {
 starts() { query "nodes describe $1 --events 0" ".item.observed.starts.$2"; }
 # has_snapshot NODE: for a VM with the web process's memory.
 has_snapshot() {
-  prints "memory_bytes=$((192 << 20)) " on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"'
+  prints "memory_bytes=$((192 << 20)) " on_kvm_host "${1#kvm-}" 'sudo journalctl -u vt-agent -o cat -g "template created"' && return
+  sleep 20 # Each query takes seconds of the host's CPU, and the snapshot gets only what is left.
+  return 1
 }
 counted() { [ "$(starts "$1" "$2")" -gt "$3" ]; }
 

@@ -56,6 +56,8 @@ step_join() {
   local n command pid joins=()
   # An emulated host that boots a guest can miss heartbeats for a minute.
   operator 'vt config set detection.suspect_after_seconds=180 detection.offline_after_seconds=600 --yes'
+  # Periodic work takes much of an emulated CPU.
+  operator 'vt config set detection.heartbeat_every_seconds=20 detection.failover_after_seconds=600 network.echo_every_seconds=30 --yes'
   for n in "${kvm_hosts[@]}"; do
     operator 'vt tokens create'
     command=$(printed next)
@@ -67,6 +69,10 @@ step_join() {
   cat "$home"/join-*.log >&2
   [ $failed = no ] || fail "a host did not join"
   expect_slowly 300 holds 'nodes list' '[.items[] | select(.health == "online")] | length == 3'
+  # An emulated host answers gossip too late, and then spends a third of its CPU on refuting the suspicions. Heartbeats suffice here.
+  for n in "${kvm_hosts[@]}"; do
+    on_kvm_host "$n" "sudo nft 'add table inet lab; add chain inet lab in { type filter hook input priority -10; }; add rule inet lab in udp dport 7403-7404 drop'"
+  done
   # The first machine continues to run the server and the edge.
   operator 'vt nodes drain first --yes --wait'
   operator 'vt nodes list'
