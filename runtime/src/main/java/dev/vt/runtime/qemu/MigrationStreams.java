@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
 final class MigrationStreams {
     private static final Logger log = LoggerFactory.getLogger(MigrationStreams.class);
     private static final String SAVE_SOCKET = "save";
+    /** A template gets only the CPU time that workloads leave, and it is created while they start. */
+    private static final int TEMPLATE_TIMEOUT_FACTOR = 5;
 
     private final Machines machines;
 
@@ -45,7 +47,8 @@ final class MigrationStreams {
      */
     <T> T save(String vmId, Sink<T> sink) throws IOException, InterruptedException {
         QemuVm vm = machines.require(vmId);
-        Duration timeout = Timeouts.memoryCopy(vm.spec().memoryBytes());
+        Duration timeout = Timeouts.memoryCopy(vm.spec().memoryBytes())
+                .multipliedBy(vmId.startsWith(QemuTemplates.ID_PREFIX) ? TEMPLATE_TIMEOUT_FACTOR : 1);
         try (ServerSocketChannel socket = StateFiles.listen(
                 machines.run(vmId).resolve(SAVE_SOCKET), vm.saved().uid())) {
             FutureTask<T> received = new FutureTask<>(() -> {
