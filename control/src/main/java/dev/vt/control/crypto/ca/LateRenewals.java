@@ -6,6 +6,8 @@ import dev.vt.eventlog.SideOperation;
 import dev.vt.eventlog.SideRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The nodes and edges that ask to renew a certificate that expired long ago, and the operators' approvals. Both lapse,
@@ -19,7 +21,18 @@ public record LateRenewals(StateReader state, Instant now) {
     private static final String APPROVAL = "late_renewal_approval";
     private static final Duration LIFE = Duration.ofDays(1);
 
-    public boolean isWaiting(String memberId) {
+    /** Returns the ids of the machines that have asked and are not approved. */
+    public Set<String> waiting() {
+        return state
+                .read(handle -> handle.select("SELECT key FROM log.side_records WHERE kind = ?", REQUEST)
+                        .mapTo(String.class)
+                        .list())
+                .stream()
+                .filter(this::isWaiting)
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isWaiting(String memberId) {
         return exists(REQUEST, memberId) && !isApproved(memberId);
     }
 

@@ -27,6 +27,7 @@ import dev.vt.control.framework.resource.Feature;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Collects the facts for {@link ClusterChecks}, and serves the result. */
@@ -130,13 +131,16 @@ public final class DoctorFeature implements Feature {
     }
 
     private List<Subject> awaitingApproval() {
-        LateRenewals late =
-                new LateRenewals(cluster.store, cluster.context.clock().instant());
+        Set<String> waiting =
+                new LateRenewals(cluster.store, cluster.context.clock().instant()).waiting();
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
         Stream<Subject> waitingNodes = nodes.all().stream()
-                .filter(node -> node.state() != Admission.REVOKED && late.isWaiting(node.id()))
+                .filter(node -> node.state() != Admission.REVOKED && waiting.contains(node.id()))
                 .map(node -> Subject.inCluster(Subject.Kind.NODE, node.id(), node.name()));
         Stream<Subject> waitingEdges = edges.all().stream()
-                .filter(edge -> !edge.isRevoked() && late.isWaiting(edge.id()))
+                .filter(edge -> !edge.isRevoked() && waiting.contains(edge.id()))
                 .map(edge -> Subject.inCluster(Subject.Kind.EDGE, edge.id(), edge.name()));
         return Stream.concat(waitingNodes, waitingEdges).toList();
     }
