@@ -22,7 +22,8 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- Only tests name their types. The scope test would remove them from the program. -->
     <dependency><groupId>dev.vt</groupId><artifactId>telemetry</artifactId><scope>runtime</scope></dependency>
-    <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>backup</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>scheduler</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
   </dependencies>

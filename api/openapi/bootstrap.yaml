@@ -28,6 +28,7 @@ paths:
                 email: { type: string, maxLength: 254 }
                 password: { type: [string, "null"], minLength: 12, maxLength: 1024 }
                 org_name: { type: string, description: Required for the first operator., minLength: 1, maxLength: 64 }
+                keep_sign_in: { type: [boolean, "null"], description: "With a recovery code: the operator retains their authenticator and sessions." }
       responses:
         "201":
           description: The org (or the user, after a recovery), the receipt with the ids of the user, org and token, and the token, which is shown once

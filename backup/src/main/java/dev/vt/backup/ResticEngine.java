@@ -85,6 +85,7 @@ public final class ResticEngine implements BackupEngine {
 
     @Override
     public Stored backup(Repository repository, String tag, InputStream bytes, long length, Cancellation cancellation) {
+        requireWritable(repository);
         try (ResticSession session =
                 ResticSession.open(binary, commandTimeout, keyDirectory, repository, cancellation)) {
             retryWhileLocked(session, cancellation, () -> createRepository(session));
@@ -123,6 +124,12 @@ public final class ResticEngine implements BackupEngine {
      */
     private static void removeStaleLocks(ResticSession session) {
         session.run(List.of("unlock"));
+    }
+
+    private static void requireWritable(Repository repository) {
+        if (!repository.store().allowsWrites()) {
+            throw new BackupException(Problem.STORE_CREDENTIALS, "the backup store is read-only");
+        }
     }
 
     private static boolean exists(ResticSession session) {
@@ -221,6 +228,10 @@ public final class ResticEngine implements BackupEngine {
 
     @Override
     public void restore(Repository repository, String tag, OutputStream bytes, Cancellation cancellation) {
+        if (!repository.store().allowsWrites()) {
+            restoreDespiteLock(repository, tag, bytes, cancellation);
+            return;
+        }
         try (ResticSession session =
                 ResticSession.open(binary, commandTimeout, keyDirectory, repository, cancellation)) {
             retryWhileLocked(session, cancellation, () -> dump(session, snapshotId(session, tag), bytes));
@@ -249,6 +260,7 @@ public final class ResticEngine implements BackupEngine {
 
     @Override
     public void forget(Repository repository, Set<String> tags, Cancellation cancellation) {
+        requireWritable(repository);
         try (ResticSession session =
                 ResticSession.open(binary, commandTimeout, keyDirectory, repository, cancellation)) {
             removeStaleLocks(session);

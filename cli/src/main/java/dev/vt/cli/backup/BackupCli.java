@@ -2,6 +2,7 @@ package dev.vt.cli.backup;
 
 import dev.vt.cli.command.CommandProvider;
 import dev.vt.cli.command.CommandRegistry;
+import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
 
 /** Registers {@code vt backups}. */
@@ -10,10 +11,13 @@ public final class BackupCli implements CommandProvider {
     public void register(CommandRegistry commands) {
         commands.in(HelpGroup.STORAGE)
                 .addParent(
-                        "backups",
-                        "Check the backups of all volumes, VMs and sites",
-                        backups -> backups.add("status", StatusCommand::new)
-                                .example("Show what needs attention", "vt backups status --problems"))
+                        "backups", "Set up and check the backups of all volumes, VMs and sites", BackupCli::addCommands)
                 .alias("backup");
+    }
+
+    private static void addCommands(CommandSet backups) {
+        backups.add("setup", SetupCommand::new)
+                .example("Back up everything to a bucket", "vt backups setup s3:https://s3.example.com/vt-backups");
+        backups.add("status", StatusCommand::new).example("Show what needs attention", "vt backups status --problems");
     }
 }

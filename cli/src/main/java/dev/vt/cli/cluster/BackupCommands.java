@@ -34,9 +34,7 @@ final class BackupCommands {
 
         private static List<String> lines(Doc status) {
             if (status.str("state").equals("off")) {
-                return List.of(
-                        "off: the cluster has no backup store",
-                        "fix: vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'");
+                return List.of("off: the cluster has no backup store", "fix: vt backups setup s3:https://HOST/BUCKET");
             }
             List<String> lines = new ArrayList<>();
             lines.add(status.str("state") + ": store " + status.str("store") + " is " + status.number("lag_seconds")

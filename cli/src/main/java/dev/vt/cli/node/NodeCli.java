@@ -86,6 +86,8 @@ public final class NodeCli implements ResourceProvider {
         nodes.add("rotate-key", NodeRotateKeyCommand::new);
         nodes.add("delete", NodeDeleteCommand::new);
         nodes.add("impact", NodeImpactCommand::new);
+        nodes.add("restore", NodeRestoreCommand::new)
+                .example("Bring back the data of a destroyed machine", "vt nodes restore node-1");
     }
 
     private static void addEdgesCommands(CommandSet edges) {

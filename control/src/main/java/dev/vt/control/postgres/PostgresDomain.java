@@ -17,6 +17,7 @@ import dev.vt.control.postgres.api.TemporaryForks;
 import dev.vt.control.postgres.archive.Archives;
 import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.lifecycle.DatabaseRegions;
+import dev.vt.control.postgres.lifecycle.LostDatabases;
 import dev.vt.control.postgres.lifecycle.Services;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.storage.volumebackup.BackupStores;
@@ -24,7 +25,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Wires the postgres domain. */
-public record PostgresDomain(List<Feature> features, TemporaryForks forks, ProjectDatabases contents) {
+public record PostgresDomain(
+        List<Feature> features, TemporaryForks forks, ProjectDatabases contents, LostDatabases lost) {
     public static DatabaseRegions regions(ClusterDomain cluster, StorageDomain storage) {
         return new DatabaseRegions(
                 new Databases(cluster.context.state(), cluster.keys, cluster.context.random()), storage.volumes);
@@ -39,8 +41,8 @@ public record PostgresDomain(List<Feature> features, TemporaryForks forks, Proje
             Path dataDir) {
         ServerContext context = cluster.context;
         Databases databases = new Databases(context.state(), cluster.keys, context.random());
-        BackupStores stores =
-                new BackupStores(() -> cluster.config.get().backup().stores(), apps.secretDelivery::bundle);
+        BackupStores stores = BackupStores.of(
+                () -> cluster.config.get().backup().stores(), apps.secretDelivery::bundle, cluster.store, cluster.keys);
         Services services = new Services(
                 context,
                 cluster.config,
@@ -56,6 +58,7 @@ public record PostgresDomain(List<Feature> features, TemporaryForks forks, Proje
                 storage.volumes);
         List<Feature> features = List.of(
                 new DatabaseFeature(services, new NetworkPolicies(context.state()), new Deploys(context.state())));
-        return new PostgresDomain(features, new TemporaryForks(services), new DatabaseContents(services));
+        return new PostgresDomain(
+                features, new TemporaryForks(services), new DatabaseContents(services), new LostDatabases(services));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.alerts.alert.AlertMonitor;
 import dev.vt.control.apps.secret.SecretDelivery;
 import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.cluster.backupstore.Rehearsal;
 import dev.vt.control.cluster.membership.DepartedException;
 import dev.vt.control.cluster.membership.Departures;
 import dev.vt.control.cluster.membership.ServerAddresses;
@@ -58,6 +59,7 @@ public final class ControlPlane implements AutoCloseable {
     private final ServerOptions options;
     private final Domains domains;
     private volatile @Nullable ApiCertificate publicCertificate;
+    private volatile boolean acme;
     private final ClusterDomain cluster;
     private final ServerGroup group;
     private final CredentialChanges credentialChanges =
@@ -74,6 +76,11 @@ public final class ControlPlane implements AutoCloseable {
             public List<ActiveProblem> apiCertificateProblems() {
                 ApiCertificate certificate = publicCertificate;
                 return certificate == null ? List.of() : certificate.problems();
+            }
+
+            @Override
+            public boolean usesAcme() {
+                return acme;
             }
 
             @Override
@@ -113,6 +120,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     private void open(@Nullable ApiCertificateSource apiCertificate) {
+        acme = apiCertificate instanceof ApiCertificateSource.Acme;
         group.requireUndiverged();
         running.push(cluster.metrics);
         if (group.isRaft()) {
@@ -180,7 +188,10 @@ public final class ControlPlane implements AutoCloseable {
      * @param host the name or address that this server advertises; may be a wildcard
      */
     public void startGossip(String host) {
-        running.push(domains.fleet.gossip.start(host));
+        // The original nodes would accept the messages of a rehearsal.
+        if (!Rehearsal.isOn(cluster.store)) {
+            running.push(domains.fleet.gossip.start(host));
+        }
     }
 
     /** Renews this server's certificates before they expire and after a CA rotation. */
@@ -215,6 +226,9 @@ public final class ControlPlane implements AutoCloseable {
         List<Reconciler> all = new ArrayList<>(domains.reconcilers());
         all.addAll(domains.fleet.reconcilers());
         all.add(rewrapping());
+        if (Rehearsal.isOn(cluster.store)) {
+            all.removeIf(reconciler -> !Rehearsal.RECONCILERS.contains(reconciler.name()));
+        }
         return all;
     }
 

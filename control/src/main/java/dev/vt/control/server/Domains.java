@@ -15,6 +15,7 @@ import dev.vt.control.cluster.membership.FeatureLevels;
 import dev.vt.control.cluster.membership.Maintenance;
 import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.compute.ha.FenceHook;
+import dev.vt.control.compute.vm.LostVms;
 import dev.vt.control.deploy.DeployDomain;
 import dev.vt.control.deploy.deletion.DeletionFeature;
 import dev.vt.control.deploy.imageretention.ImageRetention;
@@ -22,6 +23,7 @@ import dev.vt.control.deploy.progress.DeployProgressFeature;
 import dev.vt.control.deploy.rollout.DeployFeature;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.fleet.node.NodeOutage;
+import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Dispatcher;
 import dev.vt.control.framework.openapi.OpenApiDocument;
@@ -38,6 +40,7 @@ import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.lifecycle.DatabaseRegions;
 import dev.vt.control.previews.PreviewsDomain;
 import dev.vt.control.server.browsercli.BrowserCliFeature;
+import dev.vt.control.server.lostnode.LostNodeFeature;
 import dev.vt.control.server.overview.OverviewFeature;
 import dev.vt.control.server.overview.ProblemScanner;
 import dev.vt.control.server.region.RegionFeature;
@@ -45,7 +48,9 @@ import dev.vt.control.sites.SitesDomain;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.storage.backuppolicy.BackupOverview;
 import dev.vt.control.storage.backuppolicy.BackupPolicyFeature;
+import dev.vt.control.storage.disk.LostDisks;
 import dev.vt.control.storage.pool.Pools;
+import dev.vt.control.storage.storesetup.StoreSetupFeature;
 import dev.vt.control.storage.volumebackup.BackupStores;
 import dev.vt.control.transport.TransportDomain;
 import dev.vt.control.transport.machineapi.GrpcServer;
@@ -67,6 +72,11 @@ final class Domains {
     /** The parts of the server that exist only after it has started. */
     interface RunningServer {
         Dispatcher dispatcher();
+
+        /** Whether the certificate for the public name of the API comes from an ACME CA. */
+        default boolean usesAcme() {
+            return false;
+        }
 
         /** Returns each readiness check by name, with {@code ok} or the problem. */
         Map<String, String> readiness();
@@ -93,6 +103,7 @@ final class Domains {
     final GrpcServer grpc;
     final BrowserCliFeature browserCli;
     final ContinuousBackupFeature continuousBackup;
+    final StoreSetupFeature storeSetup;
 
     final List<Feature> features;
     final ProjectionSet projections;
@@ -164,6 +175,8 @@ final class Domains {
         this.backups = storage.backupOverview(sites.backupAdapter);
         this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());
         this.continuousBackup = continuousBackup(options);
+        this.storeSetup = new StoreSetupFeature(
+                cluster, storage.stores(), new RecoveryContents(this, options, running::usesAcme));
         this.browserCli = new BrowserCliFeature(
                 cluster.context, iam.authenticator, group.role(), options.dataDir(), cluster::retainCredentialUntil);
 
@@ -178,7 +191,8 @@ final class Domains {
 
     private ContinuousBackupFeature continuousBackup(ServerOptions options) {
         Supplier<BackupSection> config = () -> cluster.config.get().backup();
-        BackupStores stores = new BackupStores(() -> config.get().stores(), apps.secretDelivery::bundle);
+        BackupStores stores =
+                BackupStores.of(() -> config.get().stores(), apps.secretDelivery::bundle, cluster.store, cluster.keys);
         ContinuousBackupFeature feature = new ContinuousBackupFeature(new ContinuousBackupFeature.Wiring(
                 cluster.context,
                 config,
@@ -209,12 +223,12 @@ final class Domains {
                 apps.registry.storedImages(),
                 address -> Catalogue.of(options.dataDir()).replay(address)));
         all.add(continuousBackup);
+        all.add(storeSetup);
         all.addAll(iam.features(cluster.store));
         all.add(iam.policyFeature(DeployDomain.policy(cluster.context, apps)));
-        all.addAll(fleet.features(
-                transport::isConnected,
-                List.of(compute.placement.tenants(), storage.tenants(), storage.diskTenants(), compute.vmTenants()),
-                continuousBackup));
+        List<NodeWorkloads> workloads =
+                List.of(compute.placement.tenants(), storage.tenants(), storage.diskTenants(), compute.vmTenants());
+        all.addAll(fleet.features(transport::isConnected, workloads, continuousBackup));
         all.addAll(apps.features(
                 storage.volumes::processesWithVolumes, compute.instances::useSecrets, compute.usage.loads()));
         all.add(storage.orphans);
@@ -241,6 +255,16 @@ final class Domains {
                 PreviewsDomain.templates(cluster),
                 all.stream().flatMap(feature -> feature.endpoints().stream()).toList()));
         all.add(browserCli);
+        all.add(new LostNodeFeature(
+                cluster,
+                fleet,
+                transport::isConnected,
+                workloads,
+                List.of(
+                        postgres.lost(),
+                        storage.lostVolumes(postgres.lost()::owns),
+                        new LostVms(cluster.store, compute.vms, compute.vmRestores),
+                        new LostDisks(cluster.store))));
         all.add(new RegionFeature(cluster, group.isRaft(), fleet, apps, compute, databases));
         all.addAll(BillingDomain.features(cluster));
         all.addAll(alerts.features());

@@ -115,8 +115,11 @@ public final class SitesDomain {
         this.jobs = new Jobs(context.state(), context.mutations());
         this.lifecycle = new EnvLifecycle(hosts, envs, settings, network.routes, jobs);
         this.uploads = new SiteUploads(apps.registry.temporaryBlobs());
-        BackupStores stores =
-                new BackupStores(() -> cluster.committedConfig().backup().stores(), apps.secretDelivery::bundle);
+        BackupStores stores = BackupStores.of(
+                () -> cluster.committedConfig().backup().stores(),
+                apps.secretDelivery::bundle,
+                cluster.store,
+                cluster.keys);
         this.repositories = new Repositories(
                 context.state(),
                 stores,

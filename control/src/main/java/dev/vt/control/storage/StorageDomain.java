@@ -10,6 +10,7 @@ import dev.vt.control.compute.vm.RestoredVms;
 import dev.vt.control.compute.vm.VmBackupLookup;
 import dev.vt.control.compute.vmdisk.RestoredDisks;
 import dev.vt.control.fleet.FleetDomain;
+import dev.vt.control.fleet.node.NodeData;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.fleet.recovery.Recoveries;
 import dev.vt.control.fleet.recovery.RecoveryHold;
@@ -38,13 +39,16 @@ import dev.vt.control.storage.vmbackup.VmBackupReports;
 import dev.vt.control.storage.vmbackup.VmBackups;
 import dev.vt.control.storage.volume.PlacementVolumes;
 import dev.vt.control.storage.volume.RestoredVolumes;
+import dev.vt.control.storage.volume.Volume;
 import dev.vt.control.storage.volume.VolumeFeature;
 import dev.vt.control.storage.volume.VolumeReports;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.control.storage.volume.VolumesOfNode;
 import dev.vt.control.storage.volumebackup.BackupGauges;
+import dev.vt.control.storage.volumebackup.BackupStores;
 import dev.vt.control.storage.volumebackup.JobGauges;
 import dev.vt.control.storage.volumebackup.JobReports;
+import dev.vt.control.storage.volumebackup.LostVolumes;
 import dev.vt.control.storage.volumebackup.SnapshotDownloads;
 import dev.vt.control.storage.volumebackup.VolumeBackupAdapter;
 import dev.vt.control.storage.volumebackup.VolumeJobFeature;
@@ -54,6 +58,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Wires the storage domain. */
 public final class StorageDomain {
@@ -74,6 +79,7 @@ public final class StorageDomain {
     private final VmBackups vmBackups;
     private final VolumeBackupAdapter volumeAdapter;
     private final VmBackupAdapter vmAdapter;
+    private final VolumeFeature volume;
 
     public StorageDomain(
             ClusterDomain cluster, FleetDomain fleet, AppsDomain apps, ComputeDomain compute, Pools pools) {
@@ -109,6 +115,17 @@ public final class StorageDomain {
         this.volumeAdapter =
                 new VolumeBackupAdapter(context.state(), volumes, jobs, new StoredPolicies(context.state()));
         this.vmAdapter = new VmBackupAdapter(context.state(), compute.vms, vmBackups, cluster::committedConfig);
+        this.volume = new VolumeFeature(
+                context.mutations(),
+                context.system(),
+                context.state(),
+                apps.envs,
+                volumes,
+                compute.instances,
+                apps.desired,
+                apps.scales,
+                () -> cluster.committedConfig().storage(),
+                context.clock());
         Recoveries recoveries = new Recoveries(context.state());
         this.recoveryHold = new RecoveryHold(recoveries);
         this.orphans = new OrphanFeature(
@@ -158,17 +175,6 @@ public final class StorageDomain {
         Mutations mutations = context.mutations();
         SystemMutations system = context.system();
         Clock clock = context.clock();
-        VolumeFeature volume = new VolumeFeature(
-                mutations,
-                system,
-                state,
-                apps.envs,
-                volumes,
-                compute.instances,
-                apps.desired,
-                apps.scales,
-                () -> cluster.committedConfig().storage(),
-                clock);
         return List.of(
                 volume,
                 new PoolFeature(mutations, state, pools, fleet.nodes, fleet.heartbeats),
@@ -206,6 +212,15 @@ public final class StorageDomain {
                         new VmBackupReports(vmBackups, compute.vms, context.system(), role::executes, cluster.metrics)),
                 new BackupKeyDelivery(jobs, vmBackups, context.system()),
                 orphans.source());
+    }
+
+    public BackupStores stores() {
+        return jobs.stores();
+    }
+
+    /** @param managed whether a volume is restored by its owner */
+    public NodeData lostVolumes(Predicate<Volume> managed) {
+        return new LostVolumes(context.state(), volumes, volume.replacement(), jobs, managed);
     }
 
     public NodeWorkloads tenants() {

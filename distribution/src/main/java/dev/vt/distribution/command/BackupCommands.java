@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -120,6 +121,7 @@ final class BackupCommands {
             customSynopsis = {
                 "vt server restore --data-dir=DIR --from=FILE [FLAGS]",
                 "       vt server restore --data-dir=DIR --from-store=LOCATION [FLAGS]",
+                "       vt server restore --data-dir=DIR --recovery-file=FILE [FLAGS]",
                 "       vt server restore --data-dir=DIR --from-survivor [--confirm=CLUSTER]"
             },
             description = "Restore a backup into an empty data directory, or recover from lost quorum.")
@@ -137,6 +139,20 @@ final class BackupCommands {
                         "Restore the continuous backup in this store: dir:/PATH or s3:https://HOST/BUCKET[/PREFIX].")
         @Nullable
         String fromStore;
+
+        @Option(
+                names = "--recovery-file",
+                paramLabel = "FILE",
+                description =
+                        "Restore from the store that this file of 'vt backups setup' names. No master key is needed.")
+        @Nullable
+        Path recoveryFile;
+
+        @Option(
+                names = "--rehearse",
+                arity = "0",
+                description = "Restore a copy that never writes to a backup store and runs no jobs.")
+        boolean rehearse;
 
         @Option(
                 names = "--store-credentials-file",
@@ -211,7 +227,19 @@ final class BackupCommands {
                         .forEach(flag -> problems.add(flag + " cannot be combined with --from-survivor"));
                 return;
             }
-            if (fromStore == null) {
+            if (recoveryFile != null) {
+                if (Stream.of(
+                                from,
+                                fromStore,
+                                storeCredentialsFile,
+                                storeCaFile,
+                                cluster,
+                                masterKeyFile,
+                                passphraseFile)
+                        .anyMatch(Objects::nonNull)) {
+                    problems.add("--recovery-file names the store, the cluster and the key; omit the flags for those");
+                }
+            } else if (fromStore == null) {
                 require("--from", from, problems);
                 if (storeCredentialsFile != null || storeCaFile != null || cluster != null) {
                     problems.add("--store-credentials-file, --store-ca-file and --cluster require --from-store");
@@ -245,7 +273,9 @@ final class BackupCommands {
                     fromStore == null
                             ? null
                             : new StoreSource(fromStore, storeCredentialsFile, storeCaFile, cluster, System::getenv),
-                    seenEvent == null ? 0 : Long.parseLong(seenEvent));
+                    seenEvent == null ? 0 : Long.parseLong(seenEvent),
+                    recoveryFile,
+                    rehearse);
         }
     }
 }

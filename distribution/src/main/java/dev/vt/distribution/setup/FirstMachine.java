@@ -60,10 +60,21 @@ final class FirstMachine {
                 : managed.without("acme").without("acme_challenge_dir");
     }
 
-    Summary run(DriverChoice choice) throws IOException, InterruptedException, SetupException {
+    /** Runs once the server has started, before this machine becomes a node. */
+    @FunctionalInterface
+    interface Preparation {
+        void run(Path dataDir) throws IOException, InterruptedException, SetupException;
+    }
+
+    Operator operator() {
+        return operator;
+    }
+
+    Summary run(DriverChoice choice, Preparation preparation) throws IOException, InterruptedException, SetupException {
         List<String> warnings = new ArrayList<>(checkPorts());
         choice.check();
         startServer();
+        preparation.run(dataDir);
         Path code = dataDir.resolve("bootstrap-code");
         if (Files.exists(code)) {
             host.step("Creating the operator " + flags.email());
@@ -84,6 +95,8 @@ final class FirstMachine {
         members.startEdge(() -> operator.enrollmentToken("edge"));
         assignRegion();
         Optional<String> delegation = flags.wildcard ? requestWildcard() : Optional.empty();
+        Optional<Path> recoveryFile = flags.backup.addStore(host, operator);
+        BackupFlags.warning(operator).ifPresent(warnings::add);
         Optional<String> warning = awaitCertificate();
         warning.ifPresent(warnings::add);
         boolean hasCertificate = warning.isEmpty()
@@ -104,7 +117,8 @@ final class FirstMachine {
                         byFingerprint,
                         JoinCommand.of(operator.enrollmentToken("node"), "node", grpc.toString(), fingerprint)
                                 + (flags.region.isEmpty() ? "" : " --region " + flags.region),
-                        dataDir.resolve("master.key").toString()),
+                        dataDir.resolve("master.key").toString(),
+                        recoveryFile.map(Path::toString).orElse(null)),
                 warnings);
     }
 
@@ -152,6 +166,7 @@ final class FirstMachine {
             host.write(Service.CONFIG_DIR.resolve("api.crt"), Files.readAllBytes(flags.tlsCert), group);
             host.write(Service.CONFIG_DIR.resolve("api.key"), Files.readAllBytes(flags.tlsKey), group);
         }
+        restart |= flags.backup.openDirectory(host);
         host.start(Service.SERVER, settings, restart);
         // The server opens the gRPC port last.
         host.await(Service.SERVER, "the server to start", () -> isListening(port("grpc_listen")));

@@ -7,9 +7,12 @@ import dev.vt.cli.shell.Interrupts;
 import dev.vt.cli.shell.Shell;
 import dev.vt.kernel.Json;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -40,6 +43,27 @@ final class Operator {
                         "--bootstrap-code-file=" + codeFile,
                         "--email=" + email,
                         "--org=" + org));
+    }
+
+    /** Makes this server root's current context. */
+    void signIn(String token) throws IOException, SetupException {
+        Path file = Files.createTempFile(Path.of("/run"), "vt-setup", ".token");
+        try {
+            Files.writeString(file, token);
+            run(Map.of(), List.of("login", url, "--ca-file=" + caFile, "--token-file=" + file));
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    /** Runs a command that waits, and shows its progress. The caller reads the outcome from the API. */
+    void follow(String... arguments) {
+        int _ = Cli.run(
+                shell(
+                        Map.of("VT_SERVER", url, "VT_CA_FILE", caFile.toString()),
+                        OutputStream.nullOutputStream(),
+                        System.err),
+                arguments);
     }
 
     Optional<String> token() {
@@ -86,7 +110,7 @@ final class Operator {
                 : text;
     }
 
-    private static Shell shell(Map<String, String> variables, ByteArrayOutputStream out, ByteArrayOutputStream err) {
+    private static Shell shell(Map<String, String> variables, OutputStream out, OutputStream err) {
         Map<String, String> env = new HashMap<>(variables);
         env.put("HOME", System.getProperty("user.home"));
         return new Shell(

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Spec;
             "Set up this machine as a new cluster, or add it to one. Run it as root; it is safe to repeat.",
             "",
             "A new cluster has a server, an agent and an edge, and your client is signed in to it. To add a machine, run the"
-                    + " command that 'vt nodes tokens create' prints. To add servers, start with --add-servers."
+                    + " command that 'vt nodes tokens create' prints. To add servers, start with --add-servers. To recover a lost cluster, use --restore."
         })
 public final class SetupRole implements RoleCommand {
     private static final int MAX_NEW_SERVERS = 6;
@@ -103,6 +104,9 @@ public final class SetupRole implements RoleCommand {
     @Option(names = "--acme-ca-file", paramLabel = "FILE", description = "CA to trust for the directory's own HTTPS.")
     @Nullable
     Path acmeCaFile;
+
+    @Mixin
+    BackupFlags backup = new BackupFlags();
 
     @Option(
             names = "--join",
@@ -194,6 +198,7 @@ public final class SetupRole implements RoleCommand {
         if (!List.of(Port.HTTP, Port.WIREGUARD).containsAll(skippedPorts)) {
             problems.add("--skip-port must be 80 or 51820, the ports that a cluster can configure");
         }
+        backup.validate(givenOptions().stream().map(OptionSpec::longestName).toList(), problems);
         if (join == null) {
             validateNewCluster(problems);
             return;
@@ -267,7 +272,9 @@ public final class SetupRole implements RoleCommand {
             Host host = new Host(System.err);
             Report summary = addServers != null
                     ? new ServerInvitations(host).run(addServers)
-                    : join == null ? create(host) : join(host, join);
+                    : backup.restore != null
+                            ? new RestoredMachine(host, this, backup.restore).run(driverChoice(host))
+                            : join == null ? create(host) : join(host, join);
             if (json) {
                 System.out.println(Json.object()
                         .put("schema", "vt.setup/v1")
@@ -276,7 +283,7 @@ public final class SetupRole implements RoleCommand {
             } else {
                 summary.print(System.out);
             }
-            return 0;
+            return summary.exitCode();
         } catch (SetupException e) {
             System.err.println("error: " + e.getMessage() + "\n  fix: " + e.fix());
         } catch (IOException e) {
@@ -310,7 +317,7 @@ public final class SetupRole implements RoleCommand {
                     "this machine has joined a cluster, so it cannot start a new one",
                     "repeat the command with which it joined, or check it with: systemctl status vt-agent");
         }
-        return new FirstMachine(host, this).run(driverChoice(host));
+        return new FirstMachine(host, this).run(driverChoice(host), _ -> {});
     }
 
     private Report join(Host host, ServerAddress seed) throws IOException, InterruptedException, SetupException {

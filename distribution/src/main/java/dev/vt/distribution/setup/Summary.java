@@ -17,6 +17,7 @@ record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, Li
     /**
      * @param passwordLink null if an earlier run has printed it
      * @param wildcardRecord the DNS record that {@code --wildcard} needs; null if there is none
+     * @param recoveryFile null unless this run has written one
      */
     @JsonNaming(SnakeCaseStrategy.class)
     record Cluster(
@@ -29,7 +30,8 @@ record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, Li
             String loginCommand,
             String fingerprintLoginCommand,
             String joinCommand,
-            String masterKey) {}
+            String masterKey,
+            @Nullable String recoveryFile) {}
 
     @Override
     public void print(PrintStream out) {
@@ -56,7 +58,10 @@ record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, Li
                             + cluster.joinCommand());
             out.println(
                     "\nAdd two servers, so that the cluster survives the loss of one:\n  sudo vt setup --add-servers 2");
-            out.println("\nCopy " + cluster.masterKey() + " to a safe place. Backups cannot be restored without it.");
+            if (cluster.recoveryFile() != null) {
+                out.println("\nMove " + cluster.recoveryFile()
+                        + " to a safe place off this machine. It restores and decrypts every backup.");
+            }
         }
         warnings.forEach(warning -> out.println("\nwarning: " + warning));
     }

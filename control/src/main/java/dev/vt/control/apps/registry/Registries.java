@@ -71,8 +71,12 @@ public final class Registries {
         return hosts.forNodes().stream().findFirst().orElseGet(hosts::local);
     }
 
+    /** Includes the addresses of former servers, so that references in manifests and in the configuration outlive a restore elsewhere. */
     public boolean isBuiltIn(RegistryHost host) {
-        return builtIn().contains(host);
+        return builtIn().contains(host)
+                || wiring.servers()
+                        .formerApiAddresses(wiring.listen().getPort())
+                        .contains(host.toString());
     }
 
     boolean builtInIsPlain() {

@@ -42,7 +42,7 @@ public final class TenantImages implements ImageLookup {
     @Override
     public ReleaseImage resolve(OrgScope org, String reference) {
         ImageReference parsed = parse(reference);
-        if (!registries.builtIn().contains(parsed.registry())) {
+        if (!registries.isBuiltIn(parsed.registry())) {
             return external(org.orgId(), reference, parsed.registry());
         }
         String name = orgName.apply(org.orgId()).orElse("");
@@ -89,9 +89,7 @@ public final class TenantImages implements ImageLookup {
     /** For a standalone VM: an operator may use every image of the built-in registry, and no org's login. */
     public ReleaseImage resolveForOperator(String reference) {
         ImageReference parsed = parse(reference);
-        return registries.builtIn().contains(parsed.registry())
-                ? builtIn(parsed)
-                : external("", reference, parsed.registry());
+        return registries.isBuiltIn(parsed.registry()) ? builtIn(parsed) : external("", reference, parsed.registry());
     }
 
     private ReleaseImage external(String orgId, String reference, RegistryHost host) {

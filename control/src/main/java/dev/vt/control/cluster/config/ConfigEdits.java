@@ -6,11 +6,13 @@ import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
+import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
-/** Lets a reconciler change a key. The change is an ordinary revision whose author is the system. Thread-safe. */
+/** Lets another feature change a key. The change is an ordinary revision. Thread-safe. */
 public final class ConfigEdits {
     /**
      * A new value for one key.
@@ -35,6 +37,16 @@ public final class ConfigEdits {
             document.withObjectProperty(edit.section()).put(edit.key(), edit.value());
             decide(draft, state, new ConfigCommand.Set(document, List.of(), edit.comment()));
         });
+    }
+
+    /** Changes {@code backup.stores}. */
+    public void editStores(Draft draft, UnaryOperator<List<String>> change, String comment) {
+        ConfigState state = revisions.current();
+        ObjectNode document = state.document().deepCopy();
+        List<String> stores =
+                change.apply(ConfigSchema.lenient(document).backup().stores());
+        document.withObjectProperty("backup").set("stores", Json.toTree(stores));
+        decide(draft, state, new ConfigCommand.Set(document, List.of(), comment));
     }
 
     void followDefaults(Draft draft) {

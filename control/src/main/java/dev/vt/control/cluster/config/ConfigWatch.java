@@ -102,7 +102,7 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
     }
 
     /** Loads the newest revision immediately, for a caller that has just committed one. */
-    synchronized void refresh() {
+    public synchronized void refresh() {
         Optional<ConfigRevision> newest = revisions.newest();
         if (newest.isPresent() && newest.get().revision() > active.revision()) {
             active = new Active(

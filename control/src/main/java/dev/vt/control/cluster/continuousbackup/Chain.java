@@ -1,6 +1,6 @@
 package dev.vt.control.cluster.continuousbackup;
 
-import dev.vt.control.cluster.objectstore.ObjectStore;
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.eventlog.apply.LogHead;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.vt.control.cluster.continuousbackup;
 
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.cluster.backup.ServerFiles;
 import dev.vt.control.cluster.blob.StoredImages;
-import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.images.registry.BlobRef;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.metadata.Clusters;
-import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;

@@ -95,6 +95,27 @@ public final class Servers {
                 .toList();
     }
 
+    /**
+     * Returns the API addresses of the servers that have left, as {@code HOST:PORT}.
+     *
+     * @param port assumed for a server in direct mode, which registers only its gRPC address
+     */
+    public List<String> formerApiAddresses(int port) {
+        return state
+                .read(handle -> handle.createQuery(
+                                "SELECT DISTINCT addresses FROM servers WHERE deleted_at IS NOT NULL")
+                        .mapTo(String.class)
+                        .list())
+                .stream()
+                .map(json -> addresses(json)
+                        .map(found -> found.api().getAuthority())
+                        .orElseGet(() -> {
+                            String host = Json.parse(json).path(0).asText().replaceFirst(":\\d+$", "");
+                            return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
+                        }))
+                .toList();
+    }
+
     /** Returns the ids of the servers that left or were removed, within the caller's transaction. */
     public static List<String> departedIds(Handle handle) {
         return handle.createQuery("SELECT id FROM servers WHERE deleted_at IS NOT NULL")

@@ -40,13 +40,17 @@ final class InstancesOfNode implements NodeWorkloads {
     /** Records the instances as stopped, because the deleted node can no longer report that. */
     @Override
     public void lose(Draft draft, String nodeId) {
-        List<Instance> lost = live(nodeId);
-        if (lost.size() > MAX_INSTANCES) {
+        if (live(nodeId).size() > MAX_INSTANCES) {
             draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MAX_INSTANCES + " instances")
                     .withHint("drain it first: vt nodes drain " + nodeId + " --force"));
             return;
         }
-        for (Instance instance : lost) {
+        loseSome(draft, nodeId);
+    }
+
+    @Override
+    public void loseSome(Draft draft, String nodeId) {
+        for (Instance instance : live(nodeId)) {
             draft.expect(Instances.key(instance.id()), instance.row().resourceVersion())
                     .require(new Precondition.Release(
                             Instances.ADDRESS_SCOPE, instance.overlayIpv6(), Instances.key(instance.id())));

@@ -199,7 +199,7 @@ public final class Vms {
 
     public static Problem noBackupStore() {
         return Problem.of(ErrorCode.NOT_SUPPORTED, "the cluster has no backup store")
-                .withHint("vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'");
+                .withHint("vt backups setup s3:https://HOST/BUCKET");
     }
 
     /** Returns the VMs that are not deleted, sorted by id. */

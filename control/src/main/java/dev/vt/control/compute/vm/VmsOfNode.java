@@ -39,13 +39,17 @@ public final class VmsOfNode implements NodeWorkloads {
 
     @Override
     public void lose(Draft draft, String nodeId) {
-        List<Vm> lost = notLost(nodeId);
-        if (lost.size() > MAX_VMS) {
+        if (notLost(nodeId).size() > MAX_VMS) {
             draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MAX_VMS + " VMs")
-                    .withHint("delete unneeded VMs first; to list them: vt vms list"));
+                    .withHint("vt nodes restore " + nodeId));
             return;
         }
-        for (Vm vm : lost) {
+        loseSome(draft, nodeId);
+    }
+
+    @Override
+    public void loseSome(Draft draft, String nodeId) {
+        for (Vm vm : notLost(nodeId).stream().limit(MAX_VMS).toList()) {
             draft.expect(vm.key(), vm.row().resourceVersion());
             draft.decided(VmDecider.decide(vm.state(), new VmCommand.Lose()), event -> Vm.encode(vm.id(), event));
             if (vm.status() == VmStatus.DELETING) {

@@ -113,10 +113,27 @@ public final class MasterKeyFile implements KeyWrapper {
 
     /** Replaces the file atomically and durably. */
     void save(Path file) {
+        replace(file, keyset());
+    }
+
+    /** Returns the keys in the format of the file, for the holder of a recovery file. */
+    public String export() {
+        return keyset().toString();
+    }
+
+    /** Writes the result of {@link #export} to a key file. Keys that the file already has remain in it. */
+    public static MasterKeyFile restore(String exported, Path file) {
+        MasterKeyFile given = parse(file, Json.parse(exported));
+        MasterKeyFile all = Files.exists(file) ? given.with(open(file)) : given;
+        all.save(file);
+        return all;
+    }
+
+    private ObjectNode keyset() {
         ObjectNode keyset = Json.object().put("primary", primary);
         ObjectNode content = keyset.putObject("keys");
         keys.forEach((id, key) -> content.put(id, Base64.getEncoder().encodeToString(key)));
-        replace(file, keyset);
+        return keyset;
     }
 
     /**

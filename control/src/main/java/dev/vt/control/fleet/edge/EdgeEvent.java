@@ -79,4 +79,8 @@ sealed interface EdgeEvent {
     /** The edge applied a routing table after it had rejected one. */
     @EventType("edge.config_accepted")
     record ConfigAccepted() implements EdgeEvent {}
+
+    /** Its machine was lost. It is revoked first. */
+    @EventType("edge.deleted")
+    record Deleted() implements EdgeEvent {}
 }

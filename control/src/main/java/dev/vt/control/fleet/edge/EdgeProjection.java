@@ -112,6 +112,13 @@ final class EdgeProjection implements Projection {
                 certificate.write(row);
                 TABLE.update(tx, event, row);
             }
+            case EdgeEvent.Deleted() -> {
+                ViewWrites.of(tx)
+                        .update("DELETE FROM route_edges WHERE edge_id = :edge")
+                        .bind("edge", event.aggregate().id())
+                        .add();
+                TABLE.delete(tx, event);
+            }
             case EdgeEvent.ConfigAccepted() -> {
                 Map<String, @Nullable Object> row = new TreeMap<>();
                 row.put("rejected_reason", null);

@@ -140,6 +140,12 @@ public final class Edges {
         }
     }
 
+    /** Revokes and deletes an edge whose machine was lost, which frees its name. */
+    public void deleteLost(Draft draft, Edge edge) {
+        decide(draft, edge.id(), new EdgeCommand.Admit(EdgeState.Admission.REVOKED, "lost"));
+        draft.require(new Precondition.ReleaseAll(edge.key())).append(encode(edge.id(), new EdgeEvent.Deleted()));
+    }
+
     /** Changes {@code enrolled} to {@code active} when the edge first connects. */
     public SystemMutations.Outcome confirm(String edgeId) {
         return mutations.run(new Actor("edge", edgeId), draft -> decide(draft, edgeId, new EdgeCommand.Confirm()));

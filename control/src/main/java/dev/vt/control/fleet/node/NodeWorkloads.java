@@ -16,4 +16,7 @@ public interface NodeWorkloads {
 
     /** Adds events to the draft that mark all workloads on the deleted node as permanently lost. */
     void lose(Draft draft, String nodeId);
+
+    /** Like {@link #lose}, for as many workloads as fit into one batch. */
+    void loseSome(Draft draft, String nodeId);
 }

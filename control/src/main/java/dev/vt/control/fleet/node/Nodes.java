@@ -196,6 +196,29 @@ public final class Nodes {
                 event -> encode(nodeId, event));
     }
 
+    /** Returns the hundred nodes that were deleted last, newest first. */
+    public List<Node> recentlyDeleted() {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM nodes WHERE deleted_at IS NOT NULL ORDER BY deleted_at DESC, id LIMIT 100")
+                .map((row, _) -> Node.of(row))
+                .list());
+    }
+
+    /** Keeps a lost node from returning while its workloads are given up. */
+    public static void revokeLost(Draft draft, Node node) {
+        draft.expect(node.key(), node.row().resourceVersion());
+        draft.decided(
+                NodeDecider.decide(node.status(), new NodeCommand.Admit(NodeState.Admission.REVOKED, "lost", false)),
+                event -> encode(node.id(), event));
+    }
+
+    /** Deletes a revoked node whose workloads are all marked lost. */
+    public static void deleteLost(Draft draft, Node node) {
+        draft.expect(node.key(), node.row().resourceVersion())
+                .require(new Precondition.ReleaseAll(node.key()))
+                .append(encode(node.id(), new NodeEvent.Deleted(true)));
+    }
+
     static NewEvent encode(String nodeId, NodeEvent event) {
         return NodeEvent.CODEC.encode(Node.key(nodeId), Owner.NONE, event);
     }

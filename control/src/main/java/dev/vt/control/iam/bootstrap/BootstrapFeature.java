@@ -38,12 +38,14 @@ public final class BootstrapFeature implements Feature {
      * The request body.
      *
      * @param password the console password; without one, the operator has only the token
+     * @param keepSignIn with a recovery code: whether the operator retains their authenticator and sessions
      */
     record Body(
             @Nullable String code,
             @Nullable String email,
             @Nullable String password,
-            @Nullable String orgName) {
+            @Nullable String orgName,
+            @Nullable Boolean keepSignIn) {
         @Override
         public String toString() {
             return "Body[redacted]";

@@ -32,7 +32,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Restores an operator's access with a {@link RecoveryCode}. Thread-safe. */
 public final class Recovery {
@@ -122,21 +121,23 @@ public final class Recovery {
                 .done();
         String userId = users.byEmail(email).map(User::id).orElseGet(() -> ids.next("usr"));
         Reply reply = mutations.run(
-                call, new Actor("user", userId), draft -> fill(draft, call, given, email, password), users::json);
+                call, new Actor("user", userId), draft -> fill(draft, call, given, email, body), users::json);
         code.consume();
         return reply;
     }
 
-    private void fill(Draft draft, Call call, String given, String email, @Nullable String password) {
+    private void fill(Draft draft, Call call, String given, String email, BootstrapFeature.Body body) {
         String userId = draft.actor().id();
         spend(draft, given);
         Optional<User> user = users.find(userId);
         user.ifPresentOrElse(found -> Users.recover(draft, found), () -> Users.addFirst(draft, userId, email));
-        authenticators.remove(draft, userId);
-        if (password != null) {
+        if (body.password() instanceof String password) {
             passwords.set(draft, userId, password);
         }
-        tokens.endSessions(draft, userId, "", "operator recovered");
+        if (!Objects.requireNonNullElse(body.keepSignIn(), false)) {
+            authenticators.remove(draft, userId);
+            tokens.endSessions(draft, userId, "", "operator recovered");
+        }
         String tokenId =
                 tokens.issue(draft, "recovery", Scopes.all(), null, draft.now().plus(BootstrapFeature.TOKEN_LIFE));
         Audit.allowed(draft, call, ACTION, userId);

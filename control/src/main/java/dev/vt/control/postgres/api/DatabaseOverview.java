@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports the problems and the running operations of databases. A missing instance is reported for its app. Thread-safe. */
 record DatabaseOverview(Services services, DatabaseViews views) {
-    static final String ADD_STORE = "vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'";
+    static final String ADD_STORE = "vt backups setup s3:https://HOST/BUCKET";
 
     private static final Duration MAX_LAG = Duration.ofMinutes(5);
     private static final int MIN_FREE_PERCENT = 15;

@@ -2,9 +2,9 @@ package dev.vt.control.postgres.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.cluster.backup.BackupFile;
 import dev.vt.control.cluster.backup.BackupFormatException;
-import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseKey;

@@ -3,7 +3,7 @@ package dev.vt.control.postgres.archive;
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.api.node.BackupStore;
-import dev.vt.control.cluster.objectstore.ObjectStore;
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseKey;
@@ -27,7 +27,7 @@ public record Archives(BackupStores stores, Databases databases, Path directory,
                 .map(Database.Backups::store)
                 .filter(stores.names()::contains)
                 .or(stores::first)
-                .filter(_ -> !database.isTemporary());
+                .filter(_ -> !database.isTemporary() && stores.allowWrites());
     }
 
     /** @param database one that has backups */

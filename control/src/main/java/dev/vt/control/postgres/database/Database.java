@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A managed PostgreSQL database.
  *
  * @param appId the app that runs it
- * @param origin null unless it is a restored copy
+ * @param origin null unless it was restored from backups
  * @param failure why it could not be created
  */
 public record Database(
@@ -211,6 +211,11 @@ public record Database(
 
     public boolean isDrill() {
         return origin != null && origin.drill();
+    }
+
+    /** Whether its data comes from its own backups, after the loss of its node. */
+    public boolean isRestoredInPlace() {
+        return origin != null && origin.databaseId().equals(id());
     }
 
     public boolean isUpgrade() {

@@ -24,6 +24,10 @@ public sealed interface DatabaseEvent {
     @EventType("database.initialized")
     record Initialized() implements DatabaseEvent {}
 
+    /** Its data was lost, and is created again from its own backups. */
+    @EventType("database.restore_started")
+    record RestoreStarted(Database.Origin origin) implements DatabaseEvent {}
+
     @EventType("database.failed")
     record Failed(String detail) implements DatabaseEvent {}
 

@@ -25,6 +25,11 @@ public final class DatabaseProjection extends ResourceProjection<DatabaseEvent> 
                         .insert();
             case DatabaseEvent.Initialized() ->
                 phase(row, Database.Phase.RUNNING).update();
+            case DatabaseEvent.RestoreStarted(var origin) ->
+                phase(row, Database.Phase.CREATING)
+                        .set("origin", JsonColumns.text(origin))
+                        .set("failure", null)
+                        .update();
             case DatabaseEvent.Failed(var detail) ->
                 phase(row, Database.Phase.FAILED).set("failure", detail).update();
             case DatabaseEvent.Updated(var spec) ->

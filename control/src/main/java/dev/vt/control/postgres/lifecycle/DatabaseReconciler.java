@@ -68,6 +68,9 @@ public final class DatabaseReconciler implements Reconciler {
         all.forEach(database -> workers.computeIfAbsent(
                         database.id(), _ -> new Worker(services, baseBackups, provisioning, database, epoch))
                 .offer(database));
+        if (!services.archives().stores().allowWrites()) {
+            return ReconcileReport.of(all.size(), 0);
+        }
         new Drills(services).schedule(all);
         List<Database> deleted = services.databases().deletedWithBackups();
         if (!deleted.isEmpty()) {

@@ -157,6 +157,20 @@ public final class Members {
         }
     }
 
+    /** Whether the member's volume was on a node that has been deleted. */
+    boolean isLost(String member) {
+        return volumes.get(member) instanceof Volume volume && volume.isLost();
+    }
+
+    /** Removes the lost members, so that their names and volumes can be created again. */
+    void retireLost() {
+        volumes.forEach((member, volume) -> {
+            if (volume.isLost()) {
+                retire(member, volume.id());
+            }
+        });
+    }
+
     private boolean isRecovered(Volume volume) {
         return services.context().state().read(handle -> Volumes.isRecovered(handle, volume.id()));
     }

@@ -73,9 +73,11 @@ final class Monitor {
             throws IOException {
         Report status = instance.status();
         String roleError = syncRoles(database, instance);
-        List<String> pending = database.backups() == null ? List.of() : status.pendingSegments();
+        boolean archives =
+                database.backups() != null && services.archives().stores().allowWrites();
+        List<String> pending = archives ? status.pendingSegments() : List.of();
         int left = pending.size();
-        if (database.backups() != null) {
+        if (archives) {
             try (Archive archive = services.archives().open(database)) {
                 store(archive, instance, pending.subList(0, Math.min(left, MAX_SEGMENTS)));
                 left = Math.max(0, left - MAX_SEGMENTS);

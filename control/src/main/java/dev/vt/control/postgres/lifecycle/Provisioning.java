@@ -73,6 +73,9 @@ record Provisioning(Services services, MajorUpgrade upgrades) {
 
     private void deploy(Database database) {
         AppsDomain apps = services.apps();
+        if (database.isRestoredInPlace()) {
+            new Members(services, database).retireLost();
+        }
         if (apps.desired.of(database.envId()).isEmpty()) {
             services.change(
                     database.id(),
@@ -105,7 +108,7 @@ record Provisioning(Services services, MajorUpgrade upgrades) {
                     stdin -> archive.readSegments(
                             base.firstSegment(), span.archived().lastSegment(), stdin),
                     span.targetFor(origin.time()),
-                    services.databases().scrub(database.id()));
+                    database.isRestoredInPlace() ? "" : services.databases().scrub(database.id()));
         }
     }
 

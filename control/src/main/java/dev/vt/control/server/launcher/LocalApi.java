@@ -1,8 +1,11 @@
 package dev.vt.control.server.launcher;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.cluster.store.DataDir;
+import dev.vt.control.iam.bootstrap.RecoverOperator;
 import dev.vt.kernel.Json;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -10,12 +13,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,6 +34,7 @@ public final class LocalApi {
     private static final Logger log = LoggerFactory.getLogger(LocalApi.class);
     private static final String FILE = "api.json";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
     /**
      * The content of the file.
@@ -87,11 +93,47 @@ public final class LocalApi {
         }
     }
 
+    /** Returns a new token of an operator, whose password and authenticator stay as they are. */
+    public static String operatorToken(Path dataDir, String email, Clock clock)
+            throws IOException, InterruptedException {
+        HttpResponse<String> response = of(dataDir)
+                .postWithCode("/v1/bootstrap", Json.object().put("email", email).put("keep_sign_in", true), clock);
+        JsonNode body = Json.parse(response.body());
+        if (!body.path("secret").isTextual()) {
+            throw new IOException(
+                    "cannot sign in as " + email + ": " + body.path("detail").asText());
+        }
+        return body.path("secret").asText();
+    }
+
+    /** Whether a server with a certificate from one of these CAs responds at the URL. */
+    public static boolean answers(String url, String caPem) throws InterruptedException {
+        try {
+            HttpResponse<String> _ =
+                    send(HttpRequest.newBuilder(URI.create(url + "/readyz")).timeout(PROBE_TIMEOUT), caPem);
+            return true;
+        } catch (IOException e) {
+            log.debug("server does not respond", e);
+            return false;
+        }
+    }
+
     List<String> externalUrls() {
         return urls.external();
     }
 
-    HttpResponse<String> post(String path, JsonNode body) throws IOException, InterruptedException {
+    /** Sends a new recovery code with the body. Leaves no valid code behind if the request fails. */
+    HttpResponse<String> postWithCode(String path, ObjectNode body, Clock clock)
+            throws IOException, InterruptedException {
+        Path code = RecoverOperator.writeCode(dataDir, clock);
+        try {
+            return post(path, body.put("code", Files.readString(code).strip()));
+        } finally {
+            Files.deleteIfExists(code);
+        }
+    }
+
+    private HttpResponse<String> post(String path, JsonNode body) throws IOException, InterruptedException {
         return send(request(path)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body))));
@@ -102,18 +144,22 @@ public final class LocalApi {
     }
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return send(request, Files.readString(dataDir.resolve("ca.pem")));
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request, String caPem)
+            throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .proxy(HttpClient.Builder.NO_PROXY)
-                .sslContext(trustingTheCluster())
+                .sslContext(trusting(caPem))
                 .build()) {
             return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
         }
     }
 
-    private SSLContext trustingTheCluster() throws IOException {
-        Path file = dataDir.resolve("ca.pem");
-        try (InputStream in = Files.newInputStream(file)) {
+    private static SSLContext trusting(String caPem) throws IOException {
+        try (InputStream in = new ByteArrayInputStream(caPem.getBytes(StandardCharsets.US_ASCII))) {
             KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
             authorities.load(null, null);
             for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
@@ -125,7 +171,7 @@ public final class LocalApi {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException(file + " is damaged", e);
+            throw new IOException("the certificate of the cluster's CA is damaged", e);
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.vt.control.server.launcher;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.vt.control.iam.bootstrap.RecoverOperator;
 import dev.vt.kernel.ErrorCategory;
 import dev.vt.kernel.IoErrors;
 import dev.vt.kernel.Json;
@@ -9,7 +8,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.http.HttpResponse;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -22,7 +20,8 @@ public final class ResetPasswordCommand {
     public static int run(Path dataDir, String email, PrintStream out, PrintStream err, Clock clock) {
         try {
             LocalApi api = LocalApi.of(dataDir);
-            HttpResponse<String> response = exchangeCode(api, dataDir, email, clock);
+            HttpResponse<String> response = api.postWithCode(
+                    "/v1/bootstrap/reset-password", Json.object().put("email", email), clock);
             JsonNode body = Json.parse(response.body());
             if (response.statusCode() != 200) {
                 return fail(
@@ -58,19 +57,6 @@ public final class ResetPasswordCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 1;
-        }
-    }
-
-    /** Leaves no valid code behind if the request fails. */
-    private static HttpResponse<String> exchangeCode(LocalApi api, Path dataDir, String email, Clock clock)
-            throws IOException, InterruptedException {
-        Path code = RecoverOperator.writeCode(dataDir, clock);
-        try {
-            return api.post(
-                    "/v1/bootstrap/reset-password",
-                    Json.object().put("code", Files.readString(code).strip()).put("email", email));
-        } finally {
-            Files.deleteIfExists(code);
         }
     }
 

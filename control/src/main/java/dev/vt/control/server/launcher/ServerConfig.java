@@ -89,7 +89,7 @@ public record ServerConfig(
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .toList();
-        return new RegistrySettings(advertise, names, plainRegistries, privateRegistries);
+        return new RegistrySettings(advertise, domain.name(), names, plainRegistries, privateRegistries);
     }
 
     /** Read from the kernel, because {@link InetAddress#getLocalHost} waits for DNS. Empty if it is not a valid DNS name. */

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param confirmed the cluster id that confirms {@link Action#SURVIVE}; empty if it was not given
  * @param store the store from which {@link Action#RESTORE} reads instead of {@code file}
  * @param seenEvent an event id above which {@link Action#RESTORE} must continue; 0 if only the backup decides
+ * @param recoveryFile names the store and unlocks the master key, instead of {@code store} and {@code masterKeyFile}
+ * @param rehearsal whether the restored cluster must not affect the original
  */
 public record BackupOptions(
         Action action,
@@ -24,7 +26,9 @@ public record BackupOptions(
         long toEvent,
         String confirmed,
         @Nullable StoreSource store,
-        long seenEvent) {
+        long seenEvent,
+        @Nullable Path recoveryFile,
+        boolean rehearsal) {
     public static final long ALL_EVENTS = Long.MAX_VALUE;
 
     /** Without a store. */
@@ -37,7 +41,19 @@ public record BackupOptions(
             @Nullable URI postgresUrl,
             long toEvent,
             String confirmed) {
-        this(action, dataDir, file, passphraseFile, masterKeyFile, postgresUrl, toEvent, confirmed, null, 0);
+        this(
+                action,
+                dataDir,
+                file,
+                passphraseFile,
+                masterKeyFile,
+                postgresUrl,
+                toEvent,
+                confirmed,
+                null,
+                0,
+                null,
+                false);
     }
 
     /** The operation to perform. */

@@ -1,13 +1,16 @@
 package dev.vt.control.server.recovery;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.objectstore.ObjectStore;
+import dev.vt.backup.recovery.ClusterAccess;
+import dev.vt.backup.recovery.RecoveryFile;
 import dev.vt.control.cluster.backup.BackupFile;
 import dev.vt.control.cluster.backup.BackupFormatException;
 import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.cluster.backup.ServerFiles;
+import dev.vt.control.cluster.backupstore.Rehearsal;
 import dev.vt.control.cluster.continuousbackup.Chain;
 import dev.vt.control.cluster.continuousbackup.StoredBackup;
-import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.cluster.store.DataDir;
 import dev.vt.control.cluster.store.DataDirBusyException;
 import dev.vt.control.cluster.store.RaftFile;
@@ -21,6 +24,7 @@ import dev.vt.eventlog.postgres.FileTrees;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.store.LogArchive;
 import dev.vt.kernel.Ids;
+import dev.vt.kernel.IoErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -37,6 +41,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -145,6 +150,9 @@ public final class Backups {
 
     private int restore(BackupOptions options) throws IOException {
         try (DataDir dataDir = DataDir.open(Objects.requireNonNull(options.dataDir()))) {
+            if (options.recoveryFile() instanceof Path file) {
+                return restoreWithRecoveryFile(options, dataDir, file);
+            }
             if (options.masterKeyFile() != null) {
                 MasterKeyFile.open(options.masterKeyFile());
                 install(options.masterKeyFile(), dataDir.masterKey());
@@ -153,7 +161,7 @@ public final class Backups {
             BackupKey.Master master = new BackupKey.Master(MasterKeyFile.open(dataDir.masterKey()));
             StoreSource store = options.store();
             return store != null
-                    ? restoreFromStore(options, dataDir, store, master.keys())
+                    ? restoreFromStore(options, dataDir, store.resolve(), store.clusterId(), master.keys())
                     : restoreFromFile(options, dataDir, options.passphraseFile() == null ? master : key(options));
         }
     }
@@ -170,15 +178,31 @@ public final class Backups {
                     target.address(),
                     contents,
                     Math.max(contents.archivedTo(), options.seenEvent()),
-                    RestoredImages.Source.NONE);
+                    RestoredImages.Source.NONE,
+                    options.rehearsal());
         }
     }
 
-    private int restoreFromStore(BackupOptions options, DataDir dataDir, StoreSource source, KeyWrapper keys)
-            throws IOException {
-        BackupStore location = source.resolve();
-        try (ObjectStore store = ObjectStore.of(location, clock)) {
-            String cluster = source.cluster(store);
+    private int restoreWithRecoveryFile(BackupOptions options, DataDir dataDir, Path path) {
+        if (dataDir.isInitialised()) {
+            return refuse(
+                    CONFLICT,
+                    "already_bootstrapped: " + dataDir.root() + " has a cluster; restore into an empty directory");
+        }
+        try {
+            RecoveryFile file = RecoveryFile.read(path);
+            MasterKeyFile keys =
+                    MasterKeyFile.restore(ClusterAccess.fetch(file, clock).masterKey(), dataDir.masterKey());
+            return restoreFromStore(options, dataDir, file.store(), file.clusterId(), keys);
+        } catch (IOException e) {
+            return refuse(UNAVAILABLE, "cannot use the recovery file: " + IoErrors.describe(e));
+        }
+    }
+
+    private int restoreFromStore(
+            BackupOptions options, DataDir dataDir, BackupStore location, @Nullable String clusterId, KeyWrapper keys) {
+        try (ObjectStore store = ObjectStore.of(location.asReadOnly(), clock)) {
+            String cluster = StoreSource.cluster(store, clusterId);
             StoredBackup backup = new StoredBackup(store, cluster, keys, dataDir.root(), clock);
             List<Chain.Piece> pieces = backup.select(options.toEvent());
             out.println("reading cluster " + cluster + ": a full backup and " + (pieces.size() - 1)
@@ -192,7 +216,8 @@ public final class Backups {
                         target.address(),
                         contents,
                         Math.max(backup.highestEventId(), options.seenEvent()),
-                        backup::readBlob);
+                        backup::readBlob,
+                        options.rehearsal());
             }
         } catch (IOException e) {
             return refuse(
@@ -221,7 +246,8 @@ public final class Backups {
             PostgresAddress database,
             LogArchive.Contents contents,
             long seen,
-            RestoredImages.Source images)
+            RestoredImages.Source images,
+            boolean rehearsal)
             throws IOException {
         out.println("replaying and verifying " + contents.events() + " events");
         Verification found = RecoveredCluster.begin(
@@ -230,6 +256,7 @@ public final class Backups {
                         "backup",
                         seen,
                         Optional.empty(),
+                        rehearsal ? List.of(Rehearsal.mark()) : List.of(),
                         Ids.uuidV7(clock, random),
                         clock,
                         state -> RestoredImages.complete(state, dataDir.root(), images, clock, out, err))

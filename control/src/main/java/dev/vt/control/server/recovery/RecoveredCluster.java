@@ -10,6 +10,7 @@ import dev.vt.eventlog.Actor;
 import dev.vt.eventlog.AppendResult;
 import dev.vt.eventlog.Batch;
 import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.SideOperation;
 import dev.vt.eventlog.Verification;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.store.EventStore;
@@ -44,6 +45,7 @@ record RecoveredCluster(long lastEventId, Verification verification) {
      * @param kind {@code backup} or {@code survivor}
      * @param seen the id of an event that may have existed
      * @param survivor the id of the server that remains; empty if a new server takes over
+     * @param records written with the first event
      */
     static RecoveredCluster begin(
             PostgresAddress address,
@@ -51,6 +53,7 @@ record RecoveredCluster(long lastEventId, Verification verification) {
             String kind,
             long seen,
             Optional<String> survivor,
+            List<SideOperation> records,
             IdSource ids,
             Clock clock,
             Replayed then)
@@ -80,7 +83,7 @@ record RecoveredCluster(long lastEventId, Verification verification) {
                             null,
                             Servers.freed(live, survivor),
                             events,
-                            List.of()));
+                            records));
             if (!(result instanceof AppendResult.Applied)) {
                 throw new IllegalStateException("cannot append to the recovered log: " + result);
             }

@@ -1,21 +1,18 @@
 package dev.vt.control.server.recovery;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.cluster.backup.BackupFormatException;
+import dev.vt.control.cluster.backupstore.StoreRecords;
 import dev.vt.control.cluster.continuousbackup.StoredBackup;
-import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.storage.volumebackup.BackupStores;
+import dev.vt.kernel.AwsSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,19 +30,16 @@ public record StoreSource(
         @Nullable String clusterId,
         Function<String, @Nullable String> environment) {
 
-    private static final Pattern LINE = Pattern.compile("(?:export +)?(\\w+) *= *([\"']?)(.*)\\2");
     private static final long MAX_FILE_BYTES = 1 << 20;
 
     /** @throws BackupFormatException if the location is invalid or the credentials are missing */
     BackupStore resolve() throws IOException {
-        Map<String, String> file = credentialsFile == null ? Map.of() : variables(text(credentialsFile));
+        Function<String, @Nullable String> settings =
+                AwsSettings.of(credentialsFile == null ? "" : text(credentialsFile), environment);
         String ca = caFile == null ? null : text(caFile);
-        BackupStore store = BackupStores.parse(location, setting -> {
-                    String name = "AWS_" + setting;
-                    return setting.equals("CA_PEM")
-                            ? ca
-                            : file.containsKey(name) ? file.get(name) : environment.apply(name);
-                })
+        BackupStore store = BackupStores.parse(
+                        location,
+                        StoreRecords.Credentials.of(setting -> setting.equals("CA_PEM") ? ca : settings.apply(setting)))
                 .orElseThrow(() -> new BackupFormatException(
                         "--from-store: expected dir:/PATH or s3:https://HOST/BUCKET[/PREFIX], without credentials"));
         if (store.path() == null && (store.accessKeyId() == null || store.secretAccessKey() == null)) {
@@ -62,16 +56,8 @@ public record StoreSource(
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
     }
 
-    private static Map<String, String> variables(String text) {
-        return text.lines()
-                .map(line -> LINE.matcher(line.strip()))
-                .filter(Matcher::matches)
-                .collect(Collectors.toMap(
-                        line -> line.group(1).toUpperCase(Locale.ROOT), line -> line.group(3), (first, last) -> last));
-    }
-
     /** @throws BackupFormatException unless the store and the options identify one cluster */
-    String cluster(ObjectStore store) throws IOException {
+    static String cluster(ObjectStore store, @Nullable String clusterId) throws IOException {
         List<String> clusters = StoredBackup.clusters(store);
         if (clusters.isEmpty()) {
             throw new BackupFormatException(

@@ -21,6 +21,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -116,6 +117,7 @@ final class SurvivorRestore {
                 "survivor",
                 0,
                 Optional.of(self),
+                List.of(),
                 ids,
                 clock,
                 state -> RestoredImages.complete(state, dataDir.root(), RestoredImages.Source.NONE, clock, out, err));

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 
 /** The restic repositories of sites. The methods that reach a store block, and throw {@link HostException}. Thread-safe. */
 public final class Repositories {
-    static final String CONFIGURE_STORE = "vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'";
+    static final String CONFIGURE_STORE = "vt backups setup s3:https://HOST/BUCKET";
 
     private static final Logger log = LoggerFactory.getLogger(Repositories.class);
     private static final String LOCAL_PREFIX = "server:";

@@ -72,7 +72,7 @@ public record BackupStatus(
         if (hasStore || !subject.policy().hasSchedule()) {
             return Optional.empty();
         }
-        String fix = "vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'";
+        String fix = "vt backups setup s3:https://HOST/BUCKET";
         return Optional.of(
                 subject.kind() == BackupKind.SITE
                         ? new Finding(

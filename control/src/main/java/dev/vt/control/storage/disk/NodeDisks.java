@@ -80,4 +80,7 @@ public final class NodeDisks implements NodeWorkloads {
     /** Needs no event: the view marks the disks lost when it applies the deletion of the node. */
     @Override
     public void lose(Draft draft, String nodeId) {}
+
+    @Override
+    public void loseSome(Draft draft, String nodeId) {}
 }

@@ -96,6 +96,11 @@ public record Volume(
         return new Owner(row.orgId(), row.projectId(), row.appId(), row.envId());
     }
 
+    /** Whether its data was lost with its node, and is not being restored. */
+    public boolean isLost() {
+        return VolumeDecider.hasNoData(state());
+    }
+
     VolumeState state() {
         return switch (status) {
             case DELETED -> new VolumeState.Gone();

@@ -11,6 +11,9 @@ sealed interface VolumeCommand {
     /** Rehomes the volume after its disk was moved to another node. */
     record Adopt(String nodeId, String pool) implements VolumeCommand {}
 
+    /** Rehomes a lost volume, so that a restore can fill it. */
+    record Restore(String nodeId, String pool, String restoreId) implements VolumeCommand {}
+
     record Resize(long sizeBytes) implements VolumeCommand {}
 
     /**

@@ -38,6 +38,9 @@ final class VolumeDecider {
     /** The reason code that a node reports for a volume whose device is missing. */
     static final String NOT_ON_NODE = "not_on_node";
 
+    /** The reason code of a lost volume whose backup could not be restored. */
+    static final String RESTORE_FAILED = "restore_failed";
+
     private static final String PENDING_DETAIL =
             "waiting for the node to grow the file system, at the latest when the process next starts";
 
@@ -56,6 +59,10 @@ final class VolumeDecider {
             case VolumeCommand.Adopt(String nodeId, String pool) ->
                 state instanceof Live live ? adopt(live, nodeId, pool) : Decision.refuse(absent(state));
             case VolumeCommand.Delete(boolean immediately) -> delete(state, immediately, facts);
+            case VolumeCommand.Restore(String nodeId, String pool, String restoreId) ->
+                hasNoData(state)
+                        ? Decision.accept(new VolumeEvent.RestoreStarted(nodeId, pool, restoreId))
+                        : Decision.refuse(ErrorCode.INVALID_STATE, "only a lost volume can be restored in place");
             case VolumeCommand.Undelete() -> undelete(state);
             case VolumeCommand.EndHold() ->
                 state instanceof Held
@@ -72,11 +79,13 @@ final class VolumeDecider {
      */
     private static Decision<VolumeEvent> adopt(Live live, String nodeId, String pool) {
         VolumeDefinition volume = live.volume();
-        if (volume.homeNodeId().equals(nodeId) && volume.pool().equals(pool)) {
+        if (volume.homeNodeId().equals(nodeId)
+                && volume.pool().equals(pool)
+                && !RESTORE_FAILED.equals(live.reasonCode())) {
             return Decision.unchanged();
         }
-        boolean away = live.status() == VolumeStatus.ERROR
-                && (NODE_DELETED.equals(live.reasonCode()) || NOT_ON_NODE.equals(live.reasonCode()));
+        boolean away =
+                hasNoData(live) || (live.status() == VolumeStatus.ERROR && NOT_ON_NODE.equals(live.reasonCode()));
         return away
                 ? Decision.accept(new VolumeEvent.Adopted(nodeId, pool))
                 : Decision.refuse(Problem.of(
@@ -96,13 +105,18 @@ final class VolumeDecider {
                         : Decision.accept(new VolumeEvent.StatusChanged(
                                 VolumeStatus.ERROR,
                                 NODE_DELETED,
-                                "the volume's node was deleted, so its data is lost"));
+                                "the volume's node was deleted; only its backups remain"));
             case Held held -> Decision.accept(gone(null));
             case Deleting deleting ->
                 Decision.accept(new VolumeEvent.StatusChanged(VolumeStatus.DELETED, NODE_DELETED, null));
             case VolumeState.Absent absent -> Decision.unchanged();
             case VolumeState.Gone gone -> Decision.unchanged();
         };
+    }
+
+    static boolean hasNoData(VolumeState state) {
+        return state instanceof Live live
+                && (isLost(live) || (live.status() == VolumeStatus.ERROR && RESTORE_FAILED.equals(live.reasonCode())));
     }
 
     private static boolean isLost(Live live) {

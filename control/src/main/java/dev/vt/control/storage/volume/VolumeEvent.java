@@ -29,6 +29,11 @@ sealed interface VolumeEvent {
     record Adopted(
             String homeNodeId, @Text(min = 1, max = 64) String pool) implements VolumeEvent {}
 
+    /** A backup is to replace the lost data, on another node. */
+    @EventType("volume.restore_started")
+    record RestoreStarted(
+            String homeNodeId, @Text(min = 1, max = 64) String pool, String restoreId) implements VolumeEvent {}
+
     @EventType("volume.resized")
     record Resized(
             @Range(min = VolumeDefinition.MIN_BYTES, max = VolumeDefinition.MAX_BYTES)

@@ -115,15 +115,15 @@ final class VolumeProjection implements Projection {
                 }
             }
             case VolumeEvent.Adopted(String node, String pool) -> {
-                Place place = place(event, tx);
-                allocate(event, tx, place.nodeId(), place.pool(), -1, -place.sizeBytes());
-                allocate(event, tx, node, pool, 1, place.sizeBytes());
-                row.put("home_node_id", node);
-                row.put("pool", pool);
-                row.put("status", VolumeStatus.CREATING.word());
-                row.put("reason_code", null);
-                row.put("detail", null);
-                row.put("status_since", event.occurredAt());
+                if (VolumeDecider.RESTORE_FAILED.equals(place(event, tx).reasonCode())) {
+                    row.put("made", true);
+                }
+                rehome(event, tx, node, pool, row);
+            }
+            case VolumeEvent.RestoreStarted(String node, String pool, String restoreId) -> {
+                rehome(event, tx, node, pool, row);
+                row.put("restore_id", restoreId);
+                row.put("made", false);
             }
             case VolumeEvent.Resized(long size) -> {
                 Place place = place(event, tx);
@@ -155,6 +155,22 @@ final class VolumeProjection implements Projection {
         }
         row.put("generation", event.aggregateSeq());
         VOLUMES.update(tx, event, row);
+    }
+
+    private static void rehome(
+            StoredEvent event, Handle tx, String node, String pool, Map<String, @Nullable Object> row) {
+        Place place = place(event, tx);
+        // One event can change the row of a pool only once.
+        if (!place.nodeId().equals(node) || !place.pool().equals(pool)) {
+            allocate(event, tx, place.nodeId(), place.pool(), -1, -place.sizeBytes());
+            allocate(event, tx, node, pool, 1, place.sizeBytes());
+        }
+        row.put("home_node_id", node);
+        row.put("pool", pool);
+        row.put("status", VolumeStatus.CREATING.word());
+        row.put("reason_code", null);
+        row.put("detail", null);
+        row.put("status_since", event.occurredAt());
     }
 
     private static Map<String, @Nullable Object> created(StoredEvent event, VolumeDefinition volume) {
@@ -211,12 +227,16 @@ final class VolumeProjection implements Projection {
                 .add();
     }
 
-    private record Place(String nodeId, String pool, long sizeBytes) {}
+    private record Place(
+            String nodeId,
+            String pool,
+            long sizeBytes,
+            @Nullable String reasonCode) {}
 
     private static Place place(StoredEvent event, Handle tx) {
-        return tx.createQuery("SELECT home_node_id, pool, size_bytes FROM volumes WHERE id = :id")
+        return tx.createQuery("SELECT home_node_id, pool, size_bytes, reason_code FROM volumes WHERE id = :id")
                 .bind("id", event.aggregate().id())
-                .map((row, context) -> new Place(row.getString(1), row.getString(2), row.getLong(3)))
+                .map((row, context) -> new Place(row.getString(1), row.getString(2), row.getLong(3), row.getString(4)))
                 .one();
     }
 

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** The changes to volumes and attachments that replace one volume with another during a move. Thread-safe. */
+/** The changes to volumes and attachments that replace one volume with another during a move, or rehome a lost one. Thread-safe. */
 public final class VolumeReplacement {
     private final Volumes volumes;
     private final Envs envs;
@@ -26,7 +27,7 @@ public final class VolumeReplacement {
 
     /** Returns the requirements that a process and a volume size put on a node. */
     interface Place {
-        Wanted of(Env env, String processType, long sizeBytes, String nodeId);
+        Wanted of(Env env, String processType, long sizeBytes, @Nullable String nodeId);
     }
 
     VolumeReplacement(Volumes volumes, Envs envs, AttachmentChanges changes, Place wanted) {
@@ -144,6 +145,35 @@ public final class VolumeReplacement {
             writer.grow(next, old.definition().sizeBytes());
         }
         writer.finish();
+    }
+
+    /** Gives a lost volume a node that suits its process, and returns that node; empty if the draft is refused. */
+    public Optional<String> rehome(Draft draft, Volume volume, String restoreId) {
+        long size = volume.definition().sizeBytes();
+        Wanted place = new Wanted(size, null, List.of(), 0, List.of());
+        if (volume.attachment() instanceof Attachment attachment) {
+            String envId = Objects.requireNonNull(attachment.row().envId());
+            String process = attachment.definition().processType();
+            // The volumes of a process share a node, so the first one decides.
+            String shared = volumes.neighbours(volumes.attachments(envId), process).stream()
+                    .filter(other -> !other.volumeId().equals(volume.id()))
+                    .flatMap(other -> volumes.find(other.volumeId()).stream())
+                    .filter(other -> !VolumeDecider.NODE_DELETED.equals(other.reasonCode()))
+                    .map(other -> other.definition().homeNodeId())
+                    .findFirst()
+                    .orElse(null);
+            place = wanted.of(env(volume, envId), process, size, shared);
+        }
+        VolumeWriter writer = new VolumeWriter(
+                volumes, draft, Objects.requireNonNull(volume.row().orgId()), restoreId);
+        Optional<String> nodeId = writer.place(place.within(volumes.regionsForRestore(volume.id())))
+                .filter(home -> writer.rehome(
+                        volume,
+                        home.nodeId(),
+                        new VolumeCommand.Restore(home.nodeId(), home.pool().name(), restoreId)))
+                .map(HomeNodePlanner.Choice.Home::nodeId);
+        writer.finish();
+        return nodeId;
     }
 
     /** Deletes the replaced volume. Its data is retained for the undelete period, as for any deleted volume. */

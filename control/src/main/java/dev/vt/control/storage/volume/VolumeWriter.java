@@ -120,9 +120,13 @@ final class VolumeWriter {
         return changed;
     }
 
-    /** Also moves the process's home claim, so that its next instance runs on the new node. */
     boolean adopt(Volume volume, String nodeId, String pool) {
-        boolean changed = decided(volume, new VolumeCommand.Adopt(nodeId, pool));
+        return rehome(volume, nodeId, new VolumeCommand.Adopt(nodeId, pool));
+    }
+
+    /** Also moves the process's home claim, so that its next instance runs on the new node. */
+    boolean rehome(Volume volume, String nodeId, VolumeCommand command) {
+        boolean changed = decided(volume, command);
         Attachment attachment = volume.attachment();
         if (changed && attachment != null) {
             String process =

@@ -350,7 +350,9 @@ public final class Volumes {
                         volume.subject(),
                         "volume " + volume.name() + " has an error",
                         ActiveProblem.cause(volume.detail(), volume.reasonCode()),
-                        "vt volumes describe " + volume.id()))
+                        VolumeDecider.NODE_DELETED.equals(volume.reasonCode())
+                                ? "vt nodes restore " + volume.definition().homeNodeId()
+                                : "vt volumes describe " + volume.id()))
                 .list());
     }
 
@@ -380,9 +382,7 @@ public final class Volumes {
             String restoreId,
             String sourceId,
             @Nullable String nodeId) {
-        Set<String> allowed = nodeId != null || regions.byDefault().isEmpty()
-                ? Set.of()
-                : find(sourceId).flatMap(this::region).map(Set::of).orElseGet(regions::byDefault);
+        Set<String> allowed = nodeId != null ? Set.of() : regionsForRestore(sourceId);
         String id = draft.newId("vol");
         VolumeWriter writer = new VolumeWriter(this, draft, Objects.requireNonNull(owner.orgId()), restoreId);
         Optional<HomeNodePlanner.Choice.Home> home =
@@ -404,6 +404,31 @@ public final class Volumes {
                 .map(found -> new CreatedVolume(id, found.nodeId()));
         writer.finish();
         return made;
+    }
+
+    Set<String> regionsForRestore(String sourceId) {
+        return regions.byDefault().isEmpty()
+                ? Set.of()
+                : find(sourceId).flatMap(this::region).map(Set::of).orElseGet(regions::byDefault);
+    }
+
+    /** Records that a lost volume is still lost. It can be restored again, adopted or deleted. */
+    public void restoreFailed(Draft draft, String volumeId, String restoreId, String cause) {
+        find(volumeId)
+                .filter(volume -> !volume.made()
+                        && !volume.isLost()
+                        && restoreId.equals(volume.definition().restoreId()))
+                .ifPresent(volume -> {
+                    VolumeWriter writer = new VolumeWriter(
+                            this, draft, Objects.requireNonNull(volume.row().orgId()), restoreId);
+                    writer.decided(
+                            volume,
+                            new VolumeCommand.Report(
+                                    VolumeStatus.ERROR,
+                                    VolumeDecider.RESTORE_FAILED,
+                                    "its backup was not restored: " + cause));
+                    writer.finish();
+                });
     }
 
     /** Marks a restored volume available, without waiting for its node's volume report. */

@@ -47,17 +47,22 @@ public final class VolumesOfNode implements NodeWorkloads {
 
     @Override
     public void lose(Draft draft, String nodeId) {
-        List<String> lost = notLost(nodeId);
-        if (lost.size() > MAX_VOLUMES) {
+        if (notLost(nodeId).size() > MAX_VOLUMES) {
             draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MAX_VOLUMES + " volumes")
-                    .withHint("delete unneeded volumes first; to list them: vt nodes impact " + nodeId));
+                    .withHint("vt nodes restore " + nodeId));
             return;
         }
-        lost.forEach(id -> volumes.find(id).ifPresent(volume -> {
-            draft.expect(volume.key(), volume.row().resourceVersion());
-            draft.decided(
-                    VolumeDecider.decide(volume.state(), new VolumeCommand.Lose(), VolumeDecider.Facts.NONE),
-                    event -> VolumeEvent.CODEC.encode(volume.key(), volume.owner(), event));
-        }));
+        loseSome(draft, nodeId);
+    }
+
+    @Override
+    public void loseSome(Draft draft, String nodeId) {
+        notLost(nodeId)
+                .forEach(id -> volumes.find(id).ifPresent(volume -> {
+                    draft.expect(volume.key(), volume.row().resourceVersion());
+                    draft.decided(
+                            VolumeDecider.decide(volume.state(), new VolumeCommand.Lose(), VolumeDecider.Facts.NONE),
+                            event -> VolumeEvent.CODEC.encode(volume.key(), volume.owner(), event));
+                }));
     }
 }

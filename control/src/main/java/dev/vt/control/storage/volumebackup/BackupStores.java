@@ -1,13 +1,20 @@
 package dev.vt.control.storage.volumebackup;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.control.cluster.backupstore.Rehearsal;
+import dev.vt.control.cluster.backupstore.StoreRecords;
+import dev.vt.control.cluster.backupstore.StoreRecords.Credentials;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.framework.resource.StateReader;
 import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBytes;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -16,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the backup stores of the cluster configuration: {@code NAME=dir:/PATH}, or
- * {@code NAME=s3:https://HOST/BUCKET[/PREFIX] ENV}. The credentials of an S3 store are the secrets of that environment
- * whose names start with the store's name. New backups go to the first store. Thread-safe.
+ * {@code NAME=s3:https://HOST/BUCKET[/PREFIX] [ENV]}. The credentials of an S3 store are those that {@code vt backups setup} stored, or with
+ * {@code ENV} the secrets of that environment whose names start with the store's name. New backups go to the first store. Thread-safe.
  */
 public final class BackupStores {
     private static final Pattern S3 = Pattern.compile("s3:(https?://[^/]+)/([^/ ]+)/?([^ ]*)(?: (.+))?");
@@ -28,12 +35,32 @@ public final class BackupStores {
 
     private final Supplier<List<String>> configured;
     private final Function<String, SecretBundle> secrets;
+    private final Function<String, Credentials> stored;
+    private final BooleanSupplier readOnly;
 
     /**
      * @param configured read on every call
      * @param secrets returns the current secrets of an environment
      */
-    public BackupStores(Supplier<List<String>> configured, Function<String, SecretBundle> secrets) {
+    public static BackupStores of(
+            Supplier<List<String>> configured,
+            Function<String, SecretBundle> secrets,
+            StateReader state,
+            KeyWrapper keys) {
+        return new BackupStores(
+                configured,
+                secrets,
+                new StoreRecords(state, keys, new SecureRandom())::credentials,
+                () -> Rehearsal.isOn(state));
+    }
+
+    BackupStores(
+            Supplier<List<String>> configured,
+            Function<String, SecretBundle> secrets,
+            Function<String, Credentials> stored,
+            BooleanSupplier readOnly) {
+        this.stored = stored;
+        this.readOnly = readOnly;
         this.configured = configured;
         this.secrets = secrets;
     }
@@ -42,8 +69,14 @@ public final class BackupStores {
         return configured.get().stream().map(BackupStores::name).toList();
     }
 
+    /** Returns the store for new backups. */
     public Optional<String> first() {
-        return names().stream().findFirst();
+        return names().stream().findFirst().filter(_ -> allowWrites());
+    }
+
+    /** False in a rehearsal. */
+    public boolean allowWrites() {
+        return !readOnly.getAsBoolean();
     }
 
     /**
@@ -58,7 +91,8 @@ public final class BackupStores {
                     String where = line.substring(name.length() + 1);
                     Matcher s3 = S3.matcher(where);
                     return s3.matches() ? s3(name, s3) : directory(name, where.substring("dir:".length()));
-                });
+                })
+                .map(store -> allowWrites() ? store : store.asReadOnly());
     }
 
     public static BackupStore directory(String name, String path) {
@@ -67,19 +101,19 @@ public final class BackupStores {
 
     private BackupStore s3(String name, Matcher where) {
         String env = where.group(4);
-        try (SecretBundle bundle = env == null ? SecretBundle.empty() : secrets.apply(env)) {
+        if (env == null) {
+            return s3(
+                    name, where, stored.apply(s3(name, where, Credentials.NONE).location()));
+        }
+        try (SecretBundle bundle = secrets.apply(env)) {
             Map<String, SecretBytes> values = bundle.values();
             String prefix = name.toUpperCase(Locale.ROOT).replace('-', '_') + "_";
-            return s3(name, where, setting -> text(values.get(prefix + setting)));
+            return s3(name, where, Credentials.of(setting -> text(values.get(prefix + setting))));
         }
     }
 
-    /**
-     * Parses a location that an operator typed. Returns empty if it is not valid.
-     *
-     * @param settings returns {@code ACCESS_KEY_ID}, {@code SECRET_ACCESS_KEY}, {@code REGION} and {@code CA_PEM}
-     */
-    public static Optional<BackupStore> parse(String location, Function<String, @Nullable String> settings) {
+    /** Parses a location that an operator typed. Returns empty if it is not valid. */
+    public static Optional<BackupStore> parse(String location, Credentials credentials) {
         Matcher typed = TYPED.matcher(location);
         if (!typed.matches()) {
             return Optional.empty();
@@ -87,33 +121,33 @@ public final class BackupStores {
         Matcher s3 = S3.matcher(typed.group(1));
         return Optional.of(
                 s3.matches()
-                        ? s3("store", s3, settings)
+                        ? s3("store", s3, credentials)
                         : directory("store", typed.group(1).replaceFirst("^dir:", "")));
     }
 
-    private static BackupStore s3(String name, Matcher where, Function<String, @Nullable String> settings) {
+    private static BackupStore s3(String name, Matcher where, Credentials credentials) {
         String endpoint = where.group(1);
         return new BackupStore(
                 name,
                 "s3",
                 null,
                 endpoint,
-                settings.apply("REGION"),
+                credentials.region(),
                 where.group(2),
                 where.group(3),
                 // Use path-style URLs except on AWS: other providers often have no DNS name per bucket. The
                 // wildcard certificate of AWS does not cover a bucket name with dots.
                 !endpoint.endsWith(".amazonaws.com") || where.group(2).contains("."),
-                settings.apply("ACCESS_KEY_ID"),
-                settings.apply("SECRET_ACCESS_KEY"),
-                settings.apply("CA_PEM"));
+                credentials.accessKeyId(),
+                credentials.secretAccessKey(),
+                credentials.caPem());
     }
 
     private static @Nullable String text(@Nullable SecretBytes value) {
         return value == null ? null : new String(value.reveal(), StandardCharsets.UTF_8).strip();
     }
 
-    private static String name(String line) {
+    public static String name(String line) {
         return line.substring(0, line.indexOf('='));
     }
 }

@@ -45,6 +45,11 @@ record Restore(AggregateRow row, JobEvent.RestoreCreated created, JobEvent.Statu
         return created.newVolumeName().equals(drillName(row.id()));
     }
 
+    /** Whether it fills the lost volume itself, instead of a new one. */
+    boolean isInPlace() {
+        return created.newVolumeId().equals(created.sourceVolumeId());
+    }
+
     Owner owner() {
         return VolumeJobs.owner(row);
     }

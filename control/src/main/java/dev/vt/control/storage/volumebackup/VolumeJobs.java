@@ -71,7 +71,7 @@ public final class VolumeJobs {
         this.volumes = volumes;
         this.clusters = clusters;
         this.config = config;
-        this.stores = new BackupStores(() -> config.get().backup().stores(), secrets);
+        this.stores = BackupStores.of(() -> config.get().backup().stores(), secrets, state, wrapper);
         this.keys = new RepositoryKeys(state, wrapper, random);
         this.policies = new StoredPolicies(state);
     }
@@ -166,7 +166,7 @@ public final class VolumeJobs {
         Optional<String> store = stores.first();
         if (store.isEmpty()) {
             draft.refuse(Problem.of(ErrorCode.NOT_SUPPORTED, "the cluster has no backup store")
-                    .withHint("vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'"));
+                    .withHint("vt backups setup s3:https://HOST/BUCKET"));
             return false;
         }
         String snapshotId = draft.newId("snap");
@@ -340,7 +340,7 @@ public final class VolumeJobs {
         draft.append(event(snapshot.key(), snapshot.owner(), new JobEvent.SnapshotDeleted(), null));
     }
 
-    /** A successful restore makes its verified volume available, with the backup policy of its source. A drill or a failed restore leaves no volume. */
+    /** A successful restore makes its verified volume available, with the backup policy of its source. A drill or a failed restore leaves no new volume. */
     void report(Draft draft, Restore restore, JobEvent.StatusChanged reported) {
         draft.expect(restore.key(), restore.row().resourceVersion());
         boolean changed = draft.decided(
@@ -349,6 +349,8 @@ public final class VolumeJobs {
         if (changed && reported.status() == JobState.SUCCEEDED) {
             if (restore.isDrill()) {
                 volumes.free(draft, restore.created().newVolumeId(), restore.id());
+            } else if (restore.isInPlace()) {
+                volumes.filled(draft, restore.created().newVolumeId(), restore.id());
             } else {
                 String volumeId = restore.created().newVolumeId();
                 volumes.filled(draft, volumeId, restore.id());
@@ -360,7 +362,12 @@ public final class VolumeJobs {
             }
         }
         if (changed && reported.status() == JobState.FAILED) {
-            volumes.discard(draft, restore.created().newVolumeId(), restore.id());
+            if (restore.isInPlace()) {
+                volumes.restoreFailed(
+                        draft, restore.created().newVolumeId(), restore.id(), String.valueOf(reported.reasonCode()));
+            } else {
+                volumes.discard(draft, restore.created().newVolumeId(), restore.id());
+            }
         }
     }
 

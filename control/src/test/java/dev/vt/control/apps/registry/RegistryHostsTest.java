@@ -14,7 +14,7 @@ class RegistryHostsTest {
     private static RegistryHosts listeningOn(String address, String... servers) {
         return new RegistryHosts(
                 new InetSocketAddress(InetAddress.ofLiteral(address), 8440),
-                new RegistrySettings("vt.example", List.of("vt.example", "Host1"), Set.of(), Set.of()),
+                new RegistrySettings("vt.example", "", List.of("vt.example", "Host1"), Set.of(), Set.of()),
                 () -> Stream.of(servers).map(RegistryHost::parse).toList());
     }
 

@@ -2,7 +2,7 @@ package dev.vt.control.cluster.continuousbackup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.control.cluster.objectstore.ObjectStore;
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.eventlog.apply.LogHead;
 import java.time.Duration;
 import java.time.Instant;

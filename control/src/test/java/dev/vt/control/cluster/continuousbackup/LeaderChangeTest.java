@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.objectstore.ObjectStore;
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.server.Catalogue;
 import dev.vt.control.storage.volumebackup.BackupStores;

@@ -547,7 +547,9 @@ class DisasterRecoveryTest {
                 BackupOptions.ALL_EVENTS,
                 "",
                 file == null ? new StoreSource("dir:" + store, null, null, null, name -> null) : null,
-                seenEvent));
+                seenEvent,
+                null,
+                false));
     }
 
     private int run(BackupOptions options) {

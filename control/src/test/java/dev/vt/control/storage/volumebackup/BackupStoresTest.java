@@ -3,6 +3,7 @@ package dev.vt.control.storage.volumebackup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.control.cluster.backupstore.StoreRecords;
 import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBundle.Result;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +19,8 @@ class BackupStoresTest {
             "dots=s3:https://s3.eu-west-1.amazonaws.com/backups.example.com env_a",
             "open=s3:http://[::1]:9000/vt");
 
-    private final BackupStores stores = new BackupStores(() -> LINES, BackupStoresTest::secrets);
+    private final BackupStores stores =
+            new BackupStores(() -> LINES, BackupStoresTest::secrets, _ -> StoreRecords.Credentials.NONE, () -> false);
 
     private static SecretBundle secrets(String env) {
         assertThat(env).isEqualTo("env_a");

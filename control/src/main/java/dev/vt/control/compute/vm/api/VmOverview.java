@@ -8,6 +8,7 @@ import dev.vt.control.compute.vm.VmOperations;
 import dev.vt.control.compute.vm.VmProtection;
 import dev.vt.control.compute.vm.VmViews;
 import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vm.state.VmDecider;
 import dev.vt.control.compute.vm.state.VmStatus;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.http.Access;
@@ -81,7 +82,14 @@ record VmOverview(StateReader state, Vms vms, VmOperations operations, Clock clo
                     "vm_not_scheduled", subject(vm), name + " cannot be placed on a node", cause, fix));
         }
         if (vm.status() == VmStatus.ERROR) {
-            return Optional.of(ActiveProblem.error("vm_error", subject(vm), name + " has an error", cause, fix));
+            return Optional.of(ActiveProblem.error(
+                    "vm_error",
+                    subject(vm),
+                    name + " has an error",
+                    cause,
+                    VmDecider.NODE_DELETED.equals(vm.reasonCode()) && vm.place() != null
+                            ? "vt nodes restore " + vm.place().nodeId()
+                            : fix));
         }
         return AT_RISK.contains(ha.state())
                 ? Optional.of(ActiveProblem.warning(

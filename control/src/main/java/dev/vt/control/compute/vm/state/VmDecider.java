@@ -180,7 +180,7 @@ public final class VmDecider {
             events.add(VmEvent.OperationEnded.failed(live.operation().id(), NODE_DELETED, null));
         }
         events.add(VmEvent.StatusChanged.own(
-                VmStatus.ERROR, NODE_DELETED, "the VM's node was deleted, so its disk is lost"));
+                VmStatus.ERROR, NODE_DELETED, "the VM's node was deleted; only its backups remain"));
         return Decision.accept(events);
     }
 

@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.objectstore;
+package dev.vt.backup.objectstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -3,6 +3,6 @@
  * write every few seconds, and a restore from thousands of them, too slow. See ADR 187.
  */
 @NullMarked
-package dev.vt.control.cluster.objectstore;
+package dev.vt.backup.objectstore;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.objectstore;
+package dev.vt.backup.objectstore;
 
 import dev.vt.images.DurableFiles;
 import java.io.IOException;

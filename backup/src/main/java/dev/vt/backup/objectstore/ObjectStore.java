@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.objectstore;
+package dev.vt.backup.objectstore;
 
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.s3.S3Client;
@@ -16,7 +16,9 @@ public interface ObjectStore extends AutoCloseable {
     /** @throws IOException if the settings are incomplete */
     static ObjectStore of(BackupStore store, Clock clock) throws IOException {
         String path = store.path();
-        return path != null ? new DirectoryStore(Path.of(path)) : new S3Store(store, clock, S3Client.Timing.DEFAULT);
+        ObjectStore opened =
+                path != null ? new DirectoryStore(Path.of(path)) : new S3Store(store, clock, S3Client.Timing.DEFAULT);
+        return store.allowsWrites() ? opened : new ReadOnlyStore(opened);
     }
 
     /** Stores a file atomically and durably, replacing any object with this key. */

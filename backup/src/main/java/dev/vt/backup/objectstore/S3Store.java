@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.objectstore;
+package dev.vt.backup.objectstore;
 
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.s3.S3Body;
