@@ -223,14 +223,15 @@ step_backup() {
 # ADR 156: the same with an S3 store, whose credentials are secrets of an environment. Not among all steps, because Debian has no such store;
 # $weed is SeaweedFS.
 step_s3() {
-  local env url=http://127.0.0.1:18433 key=canary-of-the-store server
-  jq -n --arg key $key '{identities: [{name: "vt", credentials: [{accessKey: "vt", secretKey: $key}], actions: ["Admin"]}]}' > "$work/s3.json"
+  source e2e/lib/store.sh
+  local env url=http://127.0.0.1:18433 key=$store_key server
+  store_identities > "$work/s3.json"
   mkdir "$work/s3"
   # HOME: it looks for its configuration there.
-  HOME=$work "$weed" -logdir="$work" server -ip=127.0.0.1 -dir="$work/s3" -master.port=19433 -master.volumeSizeLimitMB=64 -volume.port=18480 -filer.port=18488 \
+  HOME=$work "$weed" -logdir="$work" server -ip=127.0.0.1 -dir="$work/s3" -master.port=19433 "${store_flags[@]}" -volume.port=18480 -filer.port=18488 \
     -s3 -s3.port=18433 -s3.config="$work/s3.json" > "$work/s3.log" 2>&1 &
   server=$!
-  expect_within 60 curl -sf -o /dev/null -X PUT --aws-sigv4 aws:amz:us-east-1:s3 -u "vt:$key" $url/vt-backups
+  create_bucket $url/vt-backups curl
   vt_dev apps create stores --org dev --project sample > /dev/null
   vt_dev envs create prod --org dev --project sample --app stores > /dev/null
   env=$(vt_dev envs list --org dev --project sample --app stores --format ids)
@@ -249,6 +250,10 @@ back_up_and_restore() { # STORE
   revision=$(vt_dev config get --json | jq -er ".item.resource_version | tonumber")
   jq -n --arg store "$1" '{backup: {stores: [$store]}}' > "$work/config.json"
   expect_exit 0 vt_dev config set --file "$work/config.json" --if-revision "$revision" --yes
+  # A new store starts the scheduled backup, and the node runs one backup of a volume at a time.
+  expect_within 90 prints '^bak_' vt_dev volumes backups list keeper-prod-data --org dev --format ids
+  backup=$(vt_dev volumes backups list keeper-prod-data --org dev --format ids | sed -n 1p)
+  expect_exit 0 vt_dev wait backup "$backup" --org dev --for succeeded --wait-timeout 3m
   expect_exit 0 vt_dev backups create --volume keeper-prod-data --org dev --yes
   backup=$(sed -nE 's/^ +backup +(bak_[0-9a-z]+)$/\1/p' "$work/out")
   expect_exit 0 vt_dev wait backup "$backup" --org dev --for succeeded --wait-timeout 3m

@@ -2,7 +2,6 @@
 # The machines, and the world around them. The services host is their gateway, and has no route to anywhere else.
 
 machine_suite=trixie
-machine_packages+=(restic)
 machine_controllers=(blkio cpu cpuacct devices freezer memory pids)
 # Container runtimes create a keyring. Debian 13's systemd needs the variable on a build machine with cgroup v1.
 machine_boot_arguments=(--system-call-filter=@keyring SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1)
@@ -10,8 +9,7 @@ machine_boot_arguments=(--system-call-filter=@keyring SYSTEMD_CGROUP_ENABLE_LEGA
 gateway=192.0.2.$services_host
 public_api=203.0.113.10
 private_api=192.168.50.10
-store_url=https://s3.example.test:8333/vt-backups
-store_key=secret-of-the-store
+source e2e/lib/store.sh
 
 # expect_slowly SECONDS COMMAND...: like expect_within, for a check that takes CPU time from the emulated hosts.
 expect_slowly() {
@@ -29,18 +27,6 @@ start_mock_api() {
   dns_record a dual-stack.example.test $public_api
   dns_record aaaa dual-stack.example.test 2001:db8::10
   start_service mock-api python3 e2e/rented/mock_api.py
-}
-
-# SeaweedFS, with the bucket of $store_url.
-start_store() {
-  local dir=$home/services
-  mkdir "$dir/s3"
-  jq -n --arg key $store_key '{identities: [{name: "vt", credentials: [{accessKey: "vt", secretKey: $key}], actions: ["Admin"]}]}' > "$dir/s3.json"
-  dns_record a s3.example.test "$gateway"
-  # It creates sockets in /tmp.
-  start_service s3 env HOME="$dir" sh -c 'mount -t tmpfs tmpfs /tmp && exec "$@"' sh "$weed" -logtostderr server -ip=127.0.0.1 -ip.bind=0.0.0.0 \
-    -dir="$dir/s3" -master.volumeSizeLimitMB=256 -s3 -s3.config="$dir/s3.json" -s3.cert.file="$dir/cert.pem" -s3.key.file="$dir/key.pem"
-  expect_within 120 on "$first" curl -sf -o /dev/null --cacert "$dir/ca.pem" -X PUT --aws-sigv4 aws:amz:us-east-1:s3 -u "vt:$store_key" $store_url
 }
 
 # Gives the first machine what systemd-nspawn withholds and every virtual server has: loop devices and writable cgroups.

@@ -307,7 +307,19 @@ final class ClusterGoldens extends GoldenCases {
                 {"state":"behind","store":"main","lag_seconds":95,"last_event_id":48200,"head_event_id":48213,
                  "full_at":"2026-01-05T03:00:00Z","stored_at":"2026-01-05T09:30:00Z","segments":12,"blobs_queued":0,
                  "blobs_unavailable":0,"error":"the directory /srv/vt-backups does not exist"}"""));
-        both("cluster-recovery-status", "cluster recovery status", api -> api.on("GET /v1/cluster/recovery", """
+        String restore = """
+ {"node_id":"%s","name":"n1","deleted":true,"items":[
+  {"kind":"database","id":"pg_1","name":"main","status":"restored","data_time":"2030-01-02T00:34:05Z"},
+  {"kind":"volume","id":"vol_1","name":"data","status":"failed","detail":"its backup was not restored: store_unreachable"},
+  {"kind":"vm","id":"vm_1","name":"scratch","status":"no_backup"}]}""".formatted(Fixtures.NODE);
+both("nodes-restore", "nodes restore n1 --yes", api -> changed(api.on("GET /v1/nodes", Fixtures.page())
+ .on("GET /v1/cluster/deleted-nodes", """
+ {"nodes":[{"id":"%s","name":"n1","region":"","labels":{}}]}""".formatted(Fixtures.NODE))
+ .on("GET /v1/nodes/" + Fixtures.NODE + "/restore", restore), "POST /v1/nodes/" + Fixtures.NODE + "/restore", "node_restores.create", restore, "node=" + Fixtures.NODE));
+text("backups-setup-without-credentials", "backups setup s3:https://s3.example.com/backups");
+both("backups-setup", "backups setup dir:/mnt/nas", api -> api.on("GET /v1/backup-status", Fixtures.page()).on("POST /v1/cluster/backup-store",
+ Fixtures.mutation("cluster.backup_store.setup", "applied", "{\"location\":\"dir:/mnt/nas\"}", NONE).replaceFirst("\\{", "{\"secret\":\"" + CANARY + "\",")));
+both("cluster-recovery-status", "cluster recovery status", api -> api.on("GET /v1/cluster/recovery", """
                 {"in_progress":true,"orphans":1,"nodes":[{"node_id":"node_01k9ejze95es8r65rzyjka7901","name":"n1","state":"waiting"}]}"""));
         String orphanId = "orph_01k9ejze95es8r65rzyjka7907";
         String orphan = "{\"id\":\"" + orphanId

@@ -47,7 +47,7 @@ final class BackupJob implements JobThread.Body {
             return JobResult.failed("key_unavailable", "");
         }
         MessageDigest digest = sha256();
-        try (InputStream bytes = new DigestInputStream(Files.newInputStream(snapshot.get()), digest)) {
+        try (InputStream bytes = new DigestInputStream(new SparseInput(snapshot.get()), digest)) {
             long length = Files.size(snapshot.get());
             free(repository.get(), cancellation);
             BackupEngine.Stored stored =

@@ -182,4 +182,26 @@ class DatabaseLifecycleTest extends RunningDatabases {
         await(main, database -> !database.at("/backup/restorable_since").isTextual());
         assertThat(objects(main, "")).isEmpty();
     }
+
+@Test
+void aDatabaseReturnsInPlaceAfterEachLossOfItsNode() throws Exception {
+String main = create("main");
+String password = password(main);
+sql(main, "CREATE TABLE ledger (note text)");
+for (String note : List.of("a", "b")) {
+ sql(main, "INSERT INTO ledger VALUES ('" + note + "')");
+ await(main, restorableTo(Instant.now()));
+ String lost = node.id();
+ node.close();
+ server.nodeIsLost(lost);
+ node = new LocalNode(server, binaries(), "node-" + note);
+
+ String restore = "/v1/nodes/" + lost + "/restore";
+ assertThat(server.operator().send("POST", restore, null).status()).isEqualTo(200);
+
+ await(main, database -> database.path("status").asText().equals("ready") && server.operator().get(restore).json().findValuesAsText("status").equals(List.of("restored")));
+}
+assertThat(rows(main)).isEqualTo("a,b");
+assertThat(password(main)).isEqualTo(password);
+}
 }

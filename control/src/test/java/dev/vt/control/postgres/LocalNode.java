@@ -38,6 +38,10 @@ final class LocalNode {
     private volatile boolean closed;
 
     LocalNode(TestServer server, Path binaries) throws IOException {
+this(server, binaries, "node-1");
+}
+
+LocalNode(TestServer server, Path binaries, String name) throws IOException {
         this.binaries = binaries;
         this.root = Files.createTempDirectory("vt-pg");
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -47,7 +51,7 @@ final class LocalNode {
                     Files.readString(SCRIPTS.resolve(script))
                             .replace("listen_addresses='*'", "listen_addresses=127.0.0.1"));
         }
-        this.node = TestNode.on(server, "node-1");
+        this.node = TestNode.on(server, name);
         this.dispatcher = Thread.ofVirtual().start(() -> {
             while (!closed) {
                 node.pollExec()
@@ -190,4 +194,6 @@ final class LocalNode {
         }
         DurableFiles.deleteTree(root);
     }
+
+String id() { return node.id(); }
 }

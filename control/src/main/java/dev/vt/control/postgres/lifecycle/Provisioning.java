@@ -76,7 +76,7 @@ record Provisioning(Services services, MajorUpgrade upgrades) {
         if (database.isRestoredInPlace()) {
             new Members(services, database).retireLost();
         }
-        if (apps.desired.of(database.envId()).isEmpty()) {
+        if (apps.desired.processTypes(database.envId()).isEmpty()) {
             services.change(
                     database.id(),
                     (draft, _) ->

@@ -56,7 +56,7 @@ final class RecoveryDocuments implements Reconciler {
 
     @Override
     public boolean wakesOn(String eventType) {
-        return eventType.startsWith("config.");
+        return eventType.startsWith("config.") || eventType.startsWith("audit.");
     }
 
     @Override

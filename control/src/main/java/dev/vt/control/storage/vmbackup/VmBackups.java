@@ -1,6 +1,7 @@
 package dev.vt.control.storage.vmbackup;
 
 import dev.vt.api.node.VmBackupJob;
+import dev.vt.control.cluster.backupstore.Rehearsal;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vm.state.VmRestore;
@@ -85,7 +86,7 @@ public final class VmBackups {
     Optional<Problem> obstacle(Vm vm) {
         BackupSource source = source(vm);
         if (stores.first().isEmpty()) {
-            return Optional.of(Vms.noBackupStore());
+            return Optional.of(stores.allowWrites() ? Vms.noBackupStore() : Rehearsal.refusal());
         }
         if (vm.operation() != null) {
             return Optional.of(Problem.of(

@@ -3,6 +3,7 @@ package dev.vt.control.storage.volumebackup;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.BackupStore;
 import dev.vt.api.node.VolumeJob;
+import dev.vt.control.cluster.backupstore.Rehearsal;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
@@ -163,7 +164,8 @@ public final class VolumeJobs {
 
     /** Starts a backup and the snapshot that it reads. Returns false if the draft is refused. */
     boolean start(Draft draft, Volume volume, String backupId, String cause) {
-        Optional<String> store = stores.first();
+        if (!stores.allowWrites()) { draft.refuse(Rehearsal.refusal()); return false; }
+Optional<String> store = stores.first();
         if (store.isEmpty()) {
             draft.refuse(Problem.of(ErrorCode.NOT_SUPPORTED, "the cluster has no backup store")
                     .withHint("vt backups setup s3:https://HOST/BUCKET"));

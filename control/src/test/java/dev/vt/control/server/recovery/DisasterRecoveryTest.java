@@ -3,6 +3,7 @@ package dev.vt.control.server.recovery;
 import static dev.vt.control.testing.TestNode.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,9 +14,13 @@ import dev.vt.api.node.NodeHoldings.HeldVolume;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.backup.recovery.ClusterAccess;
+import dev.vt.backup.recovery.RecoveryFile;
 import dev.vt.control.cluster.backup.BackupFile;
 import dev.vt.control.cluster.backup.BackupKey;
+import dev.vt.control.cluster.backupstore.Rehearsal;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
+import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.server.recovery.BackupOptions.Action;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestNode;
@@ -41,6 +46,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -532,7 +538,50 @@ class DisasterRecoveryTest {
     }
 
     /** @param file null restores from the store */
-    private int restore(Path dataDir, PostgresAddress database, @Nullable Path file) {
+    private Path recoveryFile(ObjectNode request) throws IOException {
+TestReply reply = server.operator().post("/v1/cluster/backup-store", request);
+assertThat(reply.status()).as("%s", reply).isEqualTo(201);
+return Files.writeString(Files.createTempFile(temp, "recovery", ".json"), reply.json().path("secret").asText());
+}
+
+@Test
+void aStoreIsUsedOnlyIfItWorksAndARecoveryFileOnlyUntilItIsRevoked() throws IOException {
+String path = "/v1/cluster/backup-store";
+for (String location : List.of("dir:" + temp.resolve("missing"), "s3:https://127.0.0.1:1/bucket", "backups")) {
+ assertThat(server.operator().post(path, Json.object().put("location", location)).code()).isEqualTo("invalid_argument");
+}
+assertThat(get(path).at("/risk/code").asText()).isEqualTo("no_store");
+
+RecoveryFile first = RecoveryFile.read(recoveryFile(Json.object().put("location", "dir:" + store + "/")));
+assertThat(get(path).path("location").asText()).isEqualTo("dir:" + store);
+assertThat(Json.parse(ClusterAccess.fetch(first, Clock.systemUTC()).masterKey())).isEqualTo(Json.parse(Files.readAllBytes(masterKey)));
+assertThat(server.everyColumn()).doesNotContain(first.privateKey());
+RecoveryFile second = RecoveryFile.read(recoveryFile(Json.object().put("revoke_earlier", true)));
+
+await("revoked", () -> !Files.exists(store.resolve("control-plane", first.clusterId(), "recovery", first.keyId())));
+assertThat(ClusterAccess.fetch(second, Clock.systemUTC()).operatorEmail()).contains("@");
+RecoveryFile forged = new RecoveryFile(first.format(), first.clusterId(), second.keyId(), first.privateKey(), first.store());
+assertThatThrownBy(() -> ClusterAccess.fetch(forged, Clock.systemUTC())).hasMessageContaining("cannot decrypt");
+}
+
+@Test
+void aRehearsalNeedsOnlyTheRecoveryFileAndRunsNothingThatReachesTheOutside() throws IOException {
+useStore();
+Path file = recoveryFile(Json.object());
+server.operator().post("/v1/orgs", Json.object().put("name", "last"));
+awaitStored();
+List<String> outside = List.of("schedules", "tasks", "site-jobs", "alert-deliveries", "continuous-backup", "volume-backups", "recovery-documents");
+assertThat(server.control().reconcilers()).extracting(Reconciler::name).containsAll(outside).containsAll(Rehearsal.RECONCILERS);
+
+server.replace((dataDir, database) -> assertThat(run(new BackupOptions(Action.RESTORE, dataDir, dataDir, null, null, url(database), BackupOptions.ALL_EVENTS, "", null, 0, file, true))).as(output()).isZero());
+
+assertThat(get("/v1/orgs").findValuesAsText("name")).contains("last");
+assertThat(server.control().reconcilers()).extracting(Reconciler::name).doesNotContainAnyElementsOf(outside);
+assertThat(get("/v1/cluster/backup-store").at("/risk/code").asText()).isEqualTo("rehearsal");
+assertThat(server.operator().post("/v1/cluster/backup-store", Json.object()).code()).isEqualTo("invalid_state");
+}
+
+private int restore(Path dataDir, PostgresAddress database, @Nullable Path file) {
         return restore(dataDir, database, file, 0);
     }
 

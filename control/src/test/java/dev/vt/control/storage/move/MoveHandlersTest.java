@@ -350,4 +350,43 @@ class MoveHandlersTest {
         await("running there", () -> to.running().size() == 1);
         assertThat(volume().path("home_node_id").asText()).isEqualTo(to.id());
     }
+
+
+private JsonNode restoreItems() { return server.operator().get("/v1/nodes/" + from.id() + "/restore").json().path("items"); }
+
+private TestReply restoreNode() { return server.operator().send("POST", "/v1/nodes/" + from.id() + "/restore", null); }
+
+@Test
+void theVolumesOfALostNodeReturnInPlaceAndAFailedRestoreCanBeRepeated() {
+String data = volume().path("id").asText();
+String more = blank("more");
+blank("unsaved");
+assertThat(attach(more).status()).isEqualTo(201);
+for (String id : List.of(data, more)) {
+ assertThat(shop.client().post(shop.org() + "/volumes/" + id + "/backups", Json.object()).status()).isEqualTo(202);
+ backUp(from);
+}
+assertThat(restoreNode().code()).as("the node still runs").isEqualTo("invalid_state");
+from.close();
+server.nodeIsLost(from.id());
+
+await("accepted", () -> restoreNode().status() == 200);
+await("started", () -> restoreItems().findValuesAsText("status").equals(List.of("restoring", "restoring", "no_backup")));
+finish(to, VolumeJob.Kind.RESTORE, "failed");
+finish(to, VolumeJob.Kind.RESTORE, "succeeded");
+
+assertThat(restoreItems().findValuesAsText("status")).containsExactly("failed", "restored", "no_backup");
+assertThat(restoreItems().at("/0/detail").asText()).contains("store_unreachable");
+assertThat(to.running()).as("one of its volumes has no data").isEmpty();
+assertThat(restoreNode().status()).isEqualTo(200);
+finish(to, VolumeJob.Kind.RESTORE, "succeeded");
+
+await("running there", () -> to.running().size() == 1);
+await("restored", () -> restoreItems().findValuesAsText("status").equals(List.of("restored", "restored", "no_backup")));
+assertThat(restoreItems().findValues("data_time")).hasSize(2);
+assertThat(volume().path("id").asText()).isEqualTo(data);
+assertThat(volume().path("home_node_id").asText()).isEqualTo(to.id());
+assertThat(get("/restores").path("items")).as("what was restored is not restored again").hasSize(3);
+assertThat(server.operator().get("/v1/cluster/deleted-nodes").json().findValuesAsText("name")).containsExactly("one");
+}
 }
