@@ -3,7 +3,7 @@ paths:
   /v1/cluster/doctor:
     get:
       operationId: cluster.doctor
-      summary: "Check the voters, nodes, disks, ports, clocks, versions and backups"
+      summary: "Check the voters, nodes, disks, ports, clocks, versions, backups and redundancy"
       responses:
         "200":
           description: The resource
@@ -16,7 +16,7 @@ components:
     ClusterCheck:
       type: object
       properties:
-        name: { type: string, description: "The topic: voters, nodes, disks, ports, clocks, versions or backups." }
+        name: { type: string, description: "The topic: voters, nodes, disks, ports, clocks, versions, backups or redundancy." }
         verdict: { enum: [ok, warn, fail] }
         text: { type: string }
         fix: { type: string, description: "A command to run or a change to make; empty if there is nothing to do." }

@@ -252,7 +252,7 @@ components:
         addresses:
           type: array
           items: { type: string }
-        status: { enum: [bound, failed, pending], description: pending until the edge reports on the route. }
+        status: { enum: [bound, failed, pending], description: "pending until the edge reports on the route, and while it is disconnected." }
         outdated: { type: boolean, description: Whether the edge rejected its newest routing table and still uses an older one. }
       required: [edge_id, addresses, status, outdated]
     Endpoint:

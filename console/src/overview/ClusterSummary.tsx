@@ -46,13 +46,14 @@ interface Facts {
 function Figures({ cluster, nodes, edges, lastBackup }: Facts) {
   const continuous = useGet('/v1/cluster/continuous-backup', {}).data;
   const online = nodes.filter((node) => inService(node) && node.health === 'online');
+  const expectedEdges = edges.filter(inService);
   const total = (resource: 'cpu_millis' | 'memory_bytes') =>
     online.reduce((sum, node) => sum + node.allocatable[resource], 0);
   return (
     <>
       <div class="grid">
         <Stat label="Nodes online" value={`${online.length} of ${nodes.filter(inService).length}`}>
-          {plural(edges.filter(inService).length, 'edge')} in service
+          {`${expectedEdges.filter((edge) => edge.connected).length} of ${plural(expectedEdges.length, 'edge')} connected`}
         </Stat>
         <Stat label="Allocatable memory" value={formatBytes(total('memory_bytes'))}>
           {plural(total('cpu_millis') / 1000, 'CPU')}

@@ -9,6 +9,8 @@ import dev.vt.control.fleet.carotation.AuthorityFollowers;
 import dev.vt.control.fleet.diskspace.FullDiskHandover;
 import dev.vt.control.fleet.diskspace.MachineDisks;
 import dev.vt.control.fleet.doctor.DoctorFeature;
+import dev.vt.control.fleet.doctor.Redundancy;
+import dev.vt.control.fleet.doctor.SingleNodeWorkload;
 import dev.vt.control.fleet.edge.EdgeFeature;
 import dev.vt.control.fleet.edge.EdgeGauges;
 import dev.vt.control.fleet.edge.EdgePresence;
@@ -38,6 +40,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Wires the fleet domain. */
 public final class FleetDomain {
@@ -86,7 +89,10 @@ public final class FleetDomain {
      * @param tenants the instances, volumes and VMs that can occupy a node
      */
     public List<Feature> features(
-            Predicate<String> connected, List<NodeWorkloads> workloads, ContinuousBackupFeature backups) {
+            Predicate<String> connected,
+            List<NodeWorkloads> workloads,
+            ContinuousBackupFeature backups,
+            Supplier<List<SingleNodeWorkload>> onOneNode) {
         StateReader state = context.state();
         Mutations mutations = context.mutations();
         Clock clock = context.clock();
@@ -106,7 +112,16 @@ public final class FleetDomain {
                         clock),
                 gossip,
                 new DoctorFeature(
-                        cluster, peers.isRaft(), nodes, edges, heartbeats, conditions, gossip, backups, disks),
+                        cluster,
+                        peers.isRaft(),
+                        nodes,
+                        edges,
+                        heartbeats,
+                        conditions,
+                        gossip,
+                        backups,
+                        disks,
+                        new Redundancy(cluster, peers.isRaft(), nodes, edges, presence, onOneNode)),
                 new Leases(),
                 new RegionAssignment(mutations, nodes, edges, cluster.servers),
                 new EdgeFeature(mutations, state, edges, presence, clock),

@@ -86,7 +86,8 @@ public final class NetworkDomain {
                 clock));
         cluster.metrics.beforeScrape(() -> certificates.publishGauges(cluster.metrics));
         return List.of(
-                new RouteFeature(cluster.context, envs, routes, compute.vms, apps.desired, certificates),
+                new RouteFeature(
+                        cluster.context, envs, routes, compute.vms, apps.desired, certificates, fleet.presence),
                 certificates,
                 new NetworkPolicyFeature(cluster.context, envs),
                 new Ipv4Feature(mutations, envs, ipv4, this::routesRequiringIpv4, this::config),

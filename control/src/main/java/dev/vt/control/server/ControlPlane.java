@@ -100,7 +100,7 @@ public final class ControlPlane implements AutoCloseable {
         return start(options, null);
     }
 
-    /** @param apiCertificate for the public name of the API; null if the cluster's CA signs for all names */
+    /** @param apiCertificate for the public name of the API; null if this server is configured with none */
     public static ControlPlane start(ServerOptions options, @Nullable ApiCertificateSource apiCertificate) {
         ControlPlane server = new ControlPlane(options);
         try {
@@ -155,8 +155,9 @@ public final class ControlPlane implements AutoCloseable {
         running.push(domains.network.serverNames.publish(
                 cluster.serverId, tls.certificate(), cluster.store, cluster.context.system()));
         cluster.metrics.beforeScrape(new ServerGauges(cluster, tls, this::readiness));
-        if (apiCertificate != null) {
-            ApiCertificate started = ApiCertificate.start(apiCertificate, options.dataDir(), cluster, tls);
+        if (apiCertificate != null || group.isRaft()) {
+            ApiCertificate started =
+                    ApiCertificate.start(apiCertificate, group.isRaft(), options.dataDir(), cluster, tls);
             running.push(started);
             publicCertificate = started;
         }
@@ -259,10 +260,10 @@ public final class ControlPlane implements AutoCloseable {
         if (group.comparison().isDiverged()) {
             checks.put("state", "differs from the other servers; it must be seeded again");
         }
-        group.departures()
-                .ofSelf()
-                .ifPresent(
-                        reason -> checks.put("member", reason + ": it must join again with an empty data directory"));
+        group.departures().ofSelf().ifPresent(reason -> {
+            checks.remove("leader");
+            checks.put("member", reason + ": it must join again with an empty data directory");
+        });
         return checks;
     }
 

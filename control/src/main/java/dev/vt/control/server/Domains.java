@@ -214,7 +214,8 @@ final class Domains {
         all.addAll(fleet.features(
                 transport::isConnected,
                 List.of(compute.placement.tenants(), storage.tenants(), storage.diskTenants(), compute.vmTenants()),
-                continuousBackup));
+                continuousBackup,
+                new SingleNodeWorkloads(cluster.store)));
         all.addAll(apps.features(
                 storage.volumes::processesWithVolumes, compute.instances::useSecrets, compute.usage.loads()));
         all.add(storage.orphans);

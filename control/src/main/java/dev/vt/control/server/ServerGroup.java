@@ -70,7 +70,7 @@ final class ServerGroup implements ClusterDomain.Peers {
         this.departures = new Departures(cluster.store, cluster.store, cluster.serverId);
         this.comparison = new StateComparison(
                 cluster.store,
-                new ComparisonClient(this::identity),
+                new ComparisonClient(this::identity, departures::markRefused),
                 () -> raftLog().viewDigests(),
                 () -> raftLog().leader(),
                 cluster.serverId,

@@ -29,6 +29,7 @@ final class HttpReference {
             | Safe retries | Creations and actions need a random `Idempotency-Key`. Reuse it when you retry. |
             | Conditional updates | Send `If-Match: "RESOURCE_VERSION"`, including the quotes. |
             | Read your writes | Pass the `Vt-Event-Id` of a response as `Vt-Min-Event-Id`, to any server. |
+            | Failover | In Raft mode, `Vt-Servers` in the response to an authenticated GET has the URLs of all servers, separated by commas. |
             | Errors | See [Errors](errors.md). An id that you may not see gives the same 404 as an unknown one. |
 
             Access names the kind of caller and the scope that its token needs. A `member` belongs to the org in the path. Required body fields are bold.

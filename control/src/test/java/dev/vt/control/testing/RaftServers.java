@@ -17,6 +17,7 @@ import dev.vt.control.crypto.ca.RaftTls;
 import dev.vt.control.crypto.ca.ServerIdentity;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.iam.auth.RateLimiter;
+import dev.vt.control.network.certificate.ApiCertificateSource;
 import dev.vt.control.server.ControlPlane;
 import dev.vt.control.server.ServerOptions;
 import dev.vt.control.server.launcher.ServerConfig;
@@ -49,6 +50,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,9 @@ public abstract class RaftServers {
     protected final FakeHosts siteHosts = new FakeHosts(Clock.systemUTC());
     protected String token = "";
 
+    /** The certificate sources with which servers start, by name. */
+    protected final Map<String, ApiCertificateSource> apiCertificates = new HashMap<>();
+
     /** One server and its resources. It can be closed and started again. */
     protected final class Server implements AutoCloseable {
         public final Path dataDir;
@@ -117,42 +122,44 @@ public abstract class RaftServers {
                 ServerIdentity.load(dataDir).ifPresent(tls::install);
                 String address = addresses().raftAddress();
                 MasterKeyFile masterKey = MasterKeyFile.createIfAbsent(opened.masterKey(), ids, new SecureRandom());
-                plane = ControlPlane.start(new ServerOptions(
-                        dataDir,
-                        new LeaderTerm.Self(
-                                id,
-                                dataDir.getFileName().toString(),
-                                addresses().wire(),
-                                "0"),
-                        database.address(),
-                        masterKey,
-                        Telemetry.OFF,
-                        api,
-                        true,
-                        grpc,
-                        new TestImages(),
-                        name -> List.of(),
-                        siteHosts,
-                        null,
-                        new PullTokens(masterKey, Clock.systemUTC()),
-                        RegistrySettings.NONE,
-                        new ServerOptions.Raft(
-                                new RaftOptions(
-                                        GROUP,
+                plane = ControlPlane.start(
+                        new ServerOptions(
+                                dataDir,
+                                new LeaderTerm.Self(
                                         id,
-                                        address,
-                                        file.seed().isPresent()
-                                                ? List.of()
-                                                : List.of(new RaftOptions.Peer(id, address)),
-                                        opened.raft(),
-                                        new RaftOptions.Tls(tls.keys(), tls.trust()),
-                                        new RaftOptions.Timing(Duration.ofMillis(700), 10_000, DIGEST_EVENTS)),
-                                file.seed(),
-                                tls),
-                        Clock.systemUTC(),
-                        RateLimiter.Limits.DEVELOPMENT,
-                        TestServer.CHEAP_PASSWORDS,
-                        true));
+                                        dataDir.getFileName().toString(),
+                                        addresses().wire(),
+                                        "0"),
+                                database.address(),
+                                masterKey,
+                                Telemetry.OFF,
+                                api,
+                                true,
+                                grpc,
+                                new TestImages(),
+                                name -> List.of(),
+                                siteHosts,
+                                null,
+                                new PullTokens(masterKey, Clock.systemUTC()),
+                                RegistrySettings.NONE,
+                                new ServerOptions.Raft(
+                                        new RaftOptions(
+                                                GROUP,
+                                                id,
+                                                address,
+                                                file.seed().isPresent()
+                                                        ? List.of()
+                                                        : List.of(new RaftOptions.Peer(id, address)),
+                                                opened.raft(),
+                                                new RaftOptions.Tls(tls.keys(), tls.trust()),
+                                                new RaftOptions.Timing(Duration.ofMillis(700), 10_000, DIGEST_EVENTS)),
+                                        file.seed(),
+                                        tls),
+                                Clock.systemUTC(),
+                                RateLimiter.Limits.DEVELOPMENT,
+                                TestServer.CHEAP_PASSWORDS,
+                                true),
+                        apiCertificates.get(dataDir.getFileName().toString()));
             }
         }
 

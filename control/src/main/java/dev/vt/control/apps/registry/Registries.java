@@ -3,6 +3,7 @@ package dev.vt.control.apps.registry;
 import dev.vt.control.apps.registrylogin.LoginSecret;
 import dev.vt.control.apps.registrylogin.LoginVault;
 import dev.vt.control.apps.release.ImageProblems;
+import dev.vt.control.cluster.membership.ApiName;
 import dev.vt.control.cluster.membership.ServerAddresses;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.framework.resource.StateReader;
@@ -50,7 +51,11 @@ public final class Registries {
 
     public Registries(Wiring wiring) {
         this.wiring = wiring;
-        this.hosts = new RegistryHosts(wiring.listen(), wiring.settings(), this::advertised);
+        this.hosts = new RegistryHosts(
+                wiring.listen(),
+                wiring.settings(),
+                this::advertised,
+                () -> ApiName.find(wiring.state()).map(ApiName::domain));
     }
 
     private List<RegistryHost> advertised() {

@@ -6,6 +6,7 @@ import dev.vt.control.cluster.blob.BlobUpkeep;
 import dev.vt.control.cluster.blob.ReplicatedBlobs;
 import dev.vt.control.cluster.blob.StoredImages;
 import dev.vt.control.cluster.blob.TemporaryBlobs;
+import dev.vt.control.cluster.store.DataDir;
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Dispatcher;
 import dev.vt.control.framework.resource.Feature;
@@ -57,6 +58,10 @@ public final class RegistryFeature implements Feature {
     /** The other servers, which replicate the content. */
     public record Others(ReplicatedBlobs.Group group, BlobTransport transport, BlobUpkeep.Confirmation newest) {}
 
+    /** In the data directory, in Raft mode: the number of blobs that this server lacks. It appears after the first attempt to copy all. */
+    public static final String MISSING_BLOBS_FILE = "registry.missing";
+
+    private final Path missingBlobs;
     private final RegistryService service;
     private final BlobUpkeep upkeep;
     private final ReferencedBlobs references;
@@ -71,6 +76,7 @@ public final class RegistryFeature implements Feature {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open the registry in " + wiring.directory(), e);
         }
+        this.missingBlobs = wiring.directory().resolveSibling(MISSING_BLOBS_FILE);
         Others others = wiring.others();
         this.blobs = others == null
                 ? null
@@ -142,7 +148,7 @@ public final class RegistryFeature implements Feature {
      * result.
      */
     public AutoCloseable start() {
-        upkeep.start();
+        upkeep.start(missing -> DataDir.publish(missingBlobs, missing + "\n"));
         return () -> {
             if (blobs != null) {
                 blobs.close();

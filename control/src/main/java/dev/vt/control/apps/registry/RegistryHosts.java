@@ -9,17 +9,28 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The names and addresses of the built-in registry, which every server serves on its API port. Thread-safe. */
 final class RegistryHosts {
     private final InetSocketAddress listen;
     private final RegistrySettings settings;
     private final Supplier<List<RegistryHost>> servers;
+    private final Supplier<Optional<String>> apiName;
 
-    /** @param servers the advertised API addresses of the cluster's servers, this one first; empty for a single server */
-    RegistryHosts(InetSocketAddress listen, RegistrySettings settings, Supplier<List<RegistryHost>> servers) {
+    /**
+     * @param servers the advertised API addresses of the cluster's servers, this one first; empty for a single server
+     * @param apiName the name that all servers share, which may resolve to a floating address
+     */
+    RegistryHosts(
+            InetSocketAddress listen,
+            RegistrySettings settings,
+            Supplier<List<RegistryHost>> servers,
+            Supplier<Optional<String>> apiName) {
+        this.apiName = apiName;
         this.listen = listen;
         this.settings = settings;
         this.servers = servers;
@@ -72,7 +83,7 @@ final class RegistryHosts {
 
     private boolean isOwnName(RegistryHost host) {
         return host.name().equals("localhost")
-                || settings.names().stream()
+                || Stream.concat(settings.names().stream(), apiName.get().stream())
                         .anyMatch(name -> RegistryHost.of(name, host.port()).equals(host));
     }
 

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.OptionalInt;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +59,10 @@ public final class BlobUpkeep implements AutoCloseable {
     /** Used only by the upkeep thread. */
     private long seen;
 
+    private Duration retryAfter = POLL_INTERVAL;
+    private int reported = -1;
+    private IntConsumer onMissing = _ -> {};
+
     /** @param blobs null for a single server, which has no peers to fetch from */
     public BlobUpkeep(
             BlobReferences references,
@@ -71,8 +77,13 @@ public final class BlobUpkeep implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Call it once, after the store is open. */
-    public void start() {
+    /**
+     * Call it once, after the store is open.
+     *
+     * @param onMissing receives the number of blobs that could not be fetched, once this server has caught up and then on each change
+     */
+    public void start(IntConsumer onMissing) {
+        this.onMissing = onMissing;
         thread.start();
     }
 
@@ -82,10 +93,12 @@ public final class BlobUpkeep implements AutoCloseable {
         try {
             do {
                 try {
-                    boolean all = System.nanoTime() - nextAll >= 0;
-                    catchUp(all);
-                    if (all) {
+                    if (System.nanoTime() - nextAll >= 0) {
                         nextAll = System.nanoTime() + FULL_SCAN_INTERVAL.toNanos();
+                        Duration pause = fullScan();
+                        nextAll = System.nanoTime() + pause.toNanos();
+                    } else if (catchUp(false) > 0) {
+                        nextAll = System.nanoTime() + retryAfter.toNanos();
                     }
                     if (System.nanoTime() - nextCollect >= 0) {
                         nextCollect = System.nanoTime() + FULL_SCAN_INTERVAL.toNanos();
@@ -102,18 +115,34 @@ public final class BlobUpkeep implements AutoCloseable {
         }
     }
 
-    /**
-     * Fetches the missing blobs of all manifests, or only of changed ones. A failed fetch is retried by the next full
-     * pass.
-     */
-    private void catchUp(boolean all) {
+    /** Returns the time until the next one, which is short after a failure: the only other copy may be lost at any time. */
+    private Duration fullScan() throws InterruptedException {
         if (fetch == null) {
-            return;
+            return FULL_SCAN_INTERVAL;
+        }
+        boolean caughtUp = reported >= 0 || newest.confirm(CONFIRM_TIMEOUT);
+        int missing = catchUp(true);
+        if (caughtUp && missing != reported && closing.getCount() > 0) {
+            onMissing.accept(missing);
+            reported = missing;
+        }
+        if (caughtUp && missing == 0) {
+            retryAfter = POLL_INTERVAL;
+            return FULL_SCAN_INTERVAL;
+        }
+        retryAfter = Collections.min(List.of(retryAfter.multipliedBy(2), FULL_SCAN_INTERVAL));
+        return retryAfter;
+    }
+
+    /** Fetches the missing blobs of all manifests, or only of changed ones. Returns how many fetches failed. */
+    private int catchUp(boolean all) {
+        if (fetch == null) {
+            return 0;
         }
         long changed = references.lastChange();
         long after = all ? 0 : seen;
         if (changed <= after) {
-            return;
+            return 0;
         }
         List<BlobRef> referenced = references.find(after, clock.instant());
         seen = changed;
@@ -121,7 +150,7 @@ public final class BlobUpkeep implements AutoCloseable {
         Deque<CompletableFuture<Boolean>> transfers = new ArrayDeque<>();
         for (BlobRef blob : referenced) {
             if (closing.getCount() == 0) {
-                return;
+                return missing;
             }
             if (store.file(blob.digest()).isEmpty()) {
                 transfers.add(fetch.start(blob));
@@ -136,6 +165,7 @@ public final class BlobUpkeep implements AutoCloseable {
         if (missing > 0) {
             log.warn("referenced blobs are not available on any reachable server blobs={}", missing);
         }
+        return missing;
     }
 
     private static boolean awaitFetched(CompletableFuture<Boolean> fetched) {

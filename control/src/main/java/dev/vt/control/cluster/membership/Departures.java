@@ -19,10 +19,14 @@ import org.slf4j.LoggerFactory;
 public final class Departures implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Departures.class);
 
+    /** The description with which the gRPC port refuses a server that has left or was removed. */
+    public static final String REFUSAL = "forbidden: the server was removed from the cluster";
+
     private final Servers servers;
     private final LogWatch watch;
     private final String self;
     private volatile Map<String, String> gone = Map.of();
+    private volatile boolean refused;
 
     public Departures(StateReader state, EventReader events, String self) {
         this.servers = new Servers(state);
@@ -44,7 +48,17 @@ public final class Departures implements AutoCloseable {
      * it is one.
      */
     public Optional<String> ofSelf() {
-        return Optional.ofNullable(gone.get(self));
+        return Optional.ofNullable(gone.get(self)).or(() -> refused ? Optional.of("removed") : Optional.empty());
+    }
+
+    /** Records a {@link #REFUSAL} by another server. A server that was removed while it was down never receives that event. */
+    public void markRefused() {
+        if (ofSelf().isEmpty()) {
+            log.error(
+                    "this server was removed from the cluster; it must join again with an empty data directory server={}",
+                    self);
+        }
+        refused = true;
     }
 
     private void refresh() {

@@ -6,19 +6,20 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 
-/** Selects a server that has been unreachable for long enough to be removed. Pure. */
+/** Selects a voter that has been unreachable for long enough to lose its vote. Pure. */
 final class FailedServers {
     private FailedServers() {}
 
     /**
-     * Returns the longest-unreachable server whose removal keeps a quorum. It returns one at a time, so that each
-     * decision sees the previous removal.
+     * Returns the longest-unreachable voter whose demotion keeps a quorum. It returns one at a time, so that each
+     * decision sees the previous demotion.
      *
      * @param silence the time since each member last responded to the leader, counted from the election at the
      *     earliest; a server without an entry is not yet a member
      */
     static Optional<Server> next(ServerDecider.Facts facts, Map<String, Duration> silence, Duration limit) {
         return facts.live().stream()
+                .filter(server -> facts.voters().contains(server.id()))
                 .filter(server -> !server.id().equals(facts.leader()))
                 .filter(server -> since(server, silence).compareTo(limit) >= 0)
                 .filter(server -> !isInSilentRegion(server, facts))
@@ -27,7 +28,7 @@ final class FailedServers {
                         .thenComparing(Server::id));
     }
 
-    /** A region that is cut off may return after any time, and a removed server could not rejoin by itself. */
+    /** A vote that moved away from a region that is cut off would not return with it. */
     private static boolean isInSilentRegion(Server server, ServerDecider.Facts facts) {
         return !server.region().isEmpty()
                 && facts.live().stream()

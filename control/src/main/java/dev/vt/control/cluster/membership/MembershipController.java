@@ -24,17 +24,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles the Raft group with the server records. It adds joined servers as observers, promotes observers that have
- * caught up until there are enough voters, demotes ineligible voters, and removes servers that left or failed. It makes
+ * caught up until there are enough voters, demotes ineligible and failed voters, and removes servers that left. It makes
  * one change at a time, the most urgent first, and records the result. A failed change is retried with backoff
  * ({@link Backoff}).
  */
 final class MembershipController implements Reconciler {
-    private static final Logger log = LoggerFactory.getLogger(MembershipController.class);
+
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(15);
     private static final int MAX_DETAIL_LENGTH = 500;
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(60);
@@ -106,11 +104,7 @@ final class MembershipController implements Reconciler {
                 facts(membership, known, self),
                 membership.silence(),
                 config.get().removeFailedAfter());
-        if (failed.isPresent()) {
-            // The event triggers another run, which removes the server from the group.
-            return ReconcileReport.of(known.size(), changed + removeFailed(failed.get()));
-        }
-        Optional<Step> step = plan.next();
+        Optional<Step> step = plan.next().or(() -> failed.map(Server::id).flatMap(plan::afterFailure));
         if (!step.equals(tried)) {
             backoff = Backoff.NONE;
             tried = step;
@@ -225,16 +219,6 @@ final class MembershipController implements Reconciler {
                                 "detail",
                                 "its log or its views differ from the others'; it must join again with empty data");
         };
-    }
-
-    private int removeFailed(Server server) {
-        log.warn("removing a failed server server={}", server.id());
-        SystemMutations.Outcome outcome = system.asSystem(
-                "membership",
-                draft -> draft.expect(Servers.key(server.id()), server.version())
-                        .require(Servers.freed(server.id()))
-                        .append(Servers.left(server.id(), "failed")));
-        return outcome instanceof SystemMutations.Outcome.Applied ? 1 : 0;
     }
 
     private int write(Server server, String type, ObjectNode payload) {

@@ -30,6 +30,8 @@ record MembershipPlan(
         Set<String> unfit,
         String self,
         RaftSection config) {
+    private static final int MIN_REDUNDANT_VOTERS = 3;
+
     /** One change to the group. */
     sealed interface Step {
         record Add(String id, String address) implements Step {}
@@ -51,6 +53,16 @@ record MembershipPlan(
                 .or(this::demotion)
                 .or(this::promotion)
                 .or(this::preferredLeader);
+    }
+
+    /**
+     * Demotes a failed voter. It stays a member, so it can return at any time. One of three voters is demoted only if an
+     * observer can replace it, because two voters survive no failure either.
+     */
+    Optional<Step> afterFailure(String id) {
+        return seen.voters().size() > MIN_REDUNDANT_VOTERS || bestObserver().isPresent()
+                ? withoutVote(id, new Step.Demote(id))
+                : Optional.empty();
     }
 
     private Optional<Step> removal() {
@@ -96,19 +108,21 @@ record MembershipPlan(
                 .findFirst();
     }
 
-    /** Prefers an observer in a zone that has no voter, then the lowest lag, then the lowest id. */
     private Optional<Step> promotion() {
-        if (seen.voters().size() >= config.desiredVoters()) {
-            return Optional.empty();
-        }
+        return seen.voters().size() >= config.desiredVoters()
+                ? Optional.empty()
+                : bestObserver().map(Step.Promote::new);
+    }
+
+    /** Prefers an observer in a zone that has no voter, then the lowest lag, then the lowest id. */
+    private Optional<String> bestObserver() {
         return seen.members().stream()
                 .filter(member -> !member.voter() && isEligible(member.id()) && reaches(member.id()))
                 .map(Membership.Member::id)
                 .filter(this::isSettled)
                 .min(Comparator.<String, Boolean>comparing(id -> !addsZone(id))
                         .thenComparing(lag::get)
-                        .thenComparing(Comparator.naturalOrder()))
-                .map(Step.Promote::new);
+                        .thenComparing(Comparator.naturalOrder()));
     }
 
     /** Moves the leadership to the preferred region. */

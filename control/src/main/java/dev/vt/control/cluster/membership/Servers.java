@@ -120,7 +120,7 @@ public final class Servers {
     }
 
     /** Returns the servers that left or were removed, with the reason from their {@code server.left}. */
-    Map<String, String> gone() {
+    public Map<String, String> gone() {
         return state.read(handle -> handle
                 .createQuery("SELECT id, state FROM servers WHERE deleted_at IS NOT NULL ORDER BY id")
                 .map((row, context) -> Map.entry(row.getString("id"), row.getString("state")))
@@ -172,7 +172,7 @@ public final class Servers {
         return new Precondition.ReleaseAll(key(id));
     }
 
-    /** @param reason {@code left}, {@code removed} or {@code failed} */
+    /** @param reason {@code left} or {@code removed}; earlier releases also wrote {@code failed} */
     static NewEvent left(String id, String reason) {
         return new NewEvent(key(id), "server.left", Owner.NONE, Json.object().put("reason", reason));
     }

@@ -7,7 +7,7 @@
  *
  * operator      promote, demote ─► server.eligibility_changed;  remove, leave ─► server.left
  * controller    after changing the Raft group ─► server.promoted, server.demoted
- *               unreachable for too long ─► server.left{failed};  state or condition ─► server.state_changed
+ *               unreachable for too long ─► server.demoted;  state or condition ─► server.state_changed
  * </pre>
  *
  * <p>An operator sets the desired membership, and is refused if it would lose the quorum. The controller then changes

@@ -72,6 +72,18 @@ public final class Instances implements InstanceDirectory {
                 .orElseThrow(Refusals::notFound);
     }
 
+    /** A node on which a process should have a running instance. */
+    public record Location(String envId, String processType, String nodeId) {}
+
+    /** Returns where all processes run, without tasks. */
+    public static List<Location> locations(Handle handle) {
+        return handle.createQuery("SELECT DISTINCT env_id, process_type, node_id FROM " + Instance.FROM
+                        + " WHERE task_id IS NULL AND desired_state = 'running' AND status <> 'stopped'")
+                .map((row, context) ->
+                        new Location(row.getString("env_id"), row.getString("process_type"), row.getString("node_id")))
+                .list();
+    }
+
     /** Returns the releases of the instances that have not stopped. */
     public static Set<String> releaseIds(Handle handle) {
         return handle.createQuery("SELECT DISTINCT release_id FROM " + Instance.FROM + " WHERE status <> 'stopped'")

@@ -14,6 +14,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerTls {
     private record Presented(X509Certificate certificate, X509ExtendedKeyManager keys) {}
 
-    private final List<String> names;
+    private List<String> names;
     private final List<String> addresses;
     private volatile X509ExtendedTrustManager trusted;
     private volatile Presented presented;
@@ -77,8 +79,21 @@ public final class ServerTls {
     }
 
     /** Issues a new key and certificate for the same names, used from the next handshake on. */
-    void renew(CertificateAuthority authority) {
+    synchronized void renew(CertificateAuthority authority) {
         presented = present(authority.serverIdentity(names, addresses));
+    }
+
+    /** Adds a name to the certificate from the cluster's CA, unless it has that name. */
+    public synchronized void addName(String name, Supplier<CertificateAuthority> authority) {
+        if (!names.contains(name)) {
+            names = Stream.concat(names.stream(), Stream.of(name)).toList();
+            renew(authority.get());
+        }
+    }
+
+    /** Presents the certificate from the cluster's CA to all clients again. */
+    public void withdrawPublic() {
+        named = null;
     }
 
     /** Presents this certificate to clients of the HTTP API that ask for the name, from the next handshake on. */

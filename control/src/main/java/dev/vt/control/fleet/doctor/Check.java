@@ -10,7 +10,7 @@ import java.util.Optional;
 /** The result of one check. */
 @Ref("ClusterCheck")
 record Check(
-        @Doc("The topic: voters, nodes, disks, ports, clocks, versions or backups.")
+        @Doc("The topic: voters, nodes, disks, ports, clocks, versions, backups or redundancy.")
         String name,
 
         Verdict verdict,

@@ -44,6 +44,7 @@ public final class DoctorFeature implements Feature {
     private final GossipFeature gossip;
     private final ContinuousBackupFeature backups;
     private final MachineDisks disks;
+    private final Redundancy redundancy;
 
     public DoctorFeature(
             ClusterDomain cluster,
@@ -54,7 +55,9 @@ public final class DoctorFeature implements Feature {
             NodeConditions conditions,
             GossipFeature gossip,
             ContinuousBackupFeature backups,
-            MachineDisks disks) {
+            MachineDisks disks,
+            Redundancy redundancy) {
+        this.redundancy = redundancy;
         this.disks = disks;
         this.cluster = cluster;
         this.raft = raft;
@@ -92,12 +95,17 @@ public final class DoctorFeature implements Feature {
                         "cluster.doctor",
                         "/v1/cluster/doctor",
                         Access.operator("cluster:read"),
-                        call -> Reply.ok(RecordJson.write(new Response(cluster.serverId, ClusterChecks.of(facts())))))
+                        call -> Reply.ok(RecordJson.write(new Response(cluster.serverId, allChecks()))))
                 .withSignature(new Signature(
-                        "Check the voters, nodes, disks, ports, clocks, versions and backups",
+                        "Check the voters, nodes, disks, ports, clocks, versions, backups and redundancy",
                         Signature.Kind.GET,
                         null,
                         Response.class)));
+    }
+
+    private List<Check> allChecks() {
+        return Stream.concat(ClusterChecks.of(facts()).stream(), redundancy.checks().stream())
+                .toList();
     }
 
     private ClusterChecks.Facts facts() {

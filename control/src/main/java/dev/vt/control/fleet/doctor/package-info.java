@@ -1,4 +1,4 @@
-/** The checks of {@code vt cluster doctor}: voters, nodes, disks, ports, clocks, versions and backups, each with a fix. */
+/** The checks of {@code vt cluster doctor}: voters, nodes, disks, ports, clocks, versions, backups and redundancy, each with a fix. */
 @NullMarked
 package dev.vt.control.fleet.doctor;
 

@@ -18,6 +18,7 @@ public final class EdgePresence {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
     private final Clock clock;
+    private final Instant startedAt;
     private final Predicate<String> elsewhere;
     private final Map<String, Last> last = new ConcurrentHashMap<>();
 
@@ -25,6 +26,7 @@ public final class EdgePresence {
     public EdgePresence(Clock clock, Predicate<String> elsewhere) {
         this.elsewhere = elsewhere;
         this.clock = clock;
+        this.startedAt = clock.instant();
     }
 
     public void heard(String edgeId, long revision, JsonNode observed) {
@@ -54,6 +56,12 @@ public final class EdgePresence {
     /** Returns whether the edge follows any server. */
     public boolean isConnected(String edgeId) {
         return last(edgeId).filter(Last::connected).isPresent() || elsewhere.test(edgeId);
+    }
+
+    /** Returns whether the edge follows no server, and has had time to reconnect to this one. */
+    public boolean isLost(String edgeId) {
+        Instant since = last(edgeId).map(Last::at).orElse(startedAt);
+        return !isConnected(edgeId) && since.plus(MAX_SILENCE).isBefore(clock.instant());
     }
 
     public Optional<Last> last(String edgeId) {

@@ -2,6 +2,7 @@ package dev.vt.control.framework.http;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** This server's role in its cluster, as far as it affects request handling. Thread-safe. */
@@ -47,6 +48,11 @@ public interface ClusterRole {
 
     /** Returns the leader's API address; empty if the leader is unknown or is this server. */
     Optional<URI> leader();
+
+    /** Returns the API URLs of all servers, to which clients can fail over; empty in direct mode. */
+    default List<String> apiUrls() {
+        return List.of();
+    }
 
     /** Waits until a quorum has confirmed the leader and the views contain everything committed before this call. */
     boolean confirm(Duration limit) throws InterruptedException;

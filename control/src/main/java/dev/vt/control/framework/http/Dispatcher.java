@@ -175,6 +175,10 @@ public final class Dispatcher implements AutoCloseable {
             throw e;
         }
         if (endpoint.method() == HttpMethod.GET && !(endpoint.access() instanceof Access.Anonymous)) {
+            List<String> servers = role.apiUrls();
+            if (!servers.isEmpty()) {
+                answerHeaders.accept("Vt-Servers", String.join(",", servers));
+            }
             answerHeaders.accept("Vt-Event-Id", Long.toString(head));
             answerHeaders.accept(
                     "Vt-Staleness-Ms",
@@ -289,7 +293,7 @@ public final class Dispatcher implements AutoCloseable {
                     ErrorCode.STATE_DIVERGED,
                     "this server's state differs from that of the other servers; it must be seeded again");
         }
-        if (!(endpoint.access() instanceof Access.Anonymous) && role.departed() && !role.executes()) {
+        if (!harmless && role.departed() && !role.executes()) {
             throw refusal(
                     ErrorCode.STALE_SERVER,
                     "this server is no longer a member of the cluster; it must join again with an empty data directory");

@@ -8,6 +8,9 @@ public sealed interface ApiCertificateSource {
     /** The normalized public name. */
     String domain();
 
+    /** The cluster's CA. */
+    record ClusterCa(String domain) implements ApiCertificateSource {}
+
     /** The operator's own PEM files, which are read again when they change. */
     record OwnFiles(String domain, Path certificate, Path key) implements ApiCertificateSource {}
 

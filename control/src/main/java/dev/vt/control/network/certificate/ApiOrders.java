@@ -41,7 +41,14 @@ final class ApiOrders {
     /** Bounds the orders if the CA's certificates are due as soon as they are issued. */
     private static final Duration MIN_INTERVAL = Duration.ofMinutes(15);
 
-    record Wiring(String serverId, StateReader state, SystemMutations system, CertificateVault vault, Clock clock) {}
+    /** @param otherServers makes them respond to a challenge too, because the CA may reach any server */
+    record Wiring(
+            String serverId,
+            StateReader state,
+            SystemMutations system,
+            CertificateVault vault,
+            Clock clock,
+            AcmeClient.Responder otherServers) {}
 
     record Saved(String domain, CertificateState.Attempts attempts) {}
 
@@ -155,7 +162,11 @@ final class ApiOrders {
                 .orElseThrow(() -> new IssuanceException(Reason.CA_UNREACHABLE, "cannot store the ACME account key"));
         try (AcmeClient client = new AcmeClient(acme.config(), account);
                 ApiChallenges challenges = new ApiChallenges(source, ports)) {
-            return client.order(domain, challenges, ledger.meter(acme.config(), domain, renewal));
+            AcmeClient.Responder everywhere = challenge -> {
+                challenges.publish(challenge);
+                wiring.otherServers().publish(challenge);
+            };
+            return client.order(domain, everywhere, ledger.meter(acme.config(), domain, renewal));
         }
     }
 }

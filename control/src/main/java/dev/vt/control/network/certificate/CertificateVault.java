@@ -20,11 +20,13 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -95,8 +97,7 @@ final class CertificateVault {
     }
 
     void retain(Draft draft, Certificate certificate, Identity identity, String directory) {
-        Instant expiry = identity.chain().getFirst().getNotAfter().toInstant();
-        draft.side(seal(retainedId(certificate, directory), chainPem(identity), identity.key(), expiry));
+        draft.side(put(retainedId(certificate, directory), identity));
     }
 
     boolean hasRetained(StateReader state, Certificate certificate, String directory) {
@@ -118,12 +119,23 @@ final class CertificateVault {
                 + Issuer.directoryId(directory) + "/" + certificate.hostname();
     }
 
-    /** Of an ACME certificate, whose key is always EC. Empty if the record is missing or damaged. */
-    private Optional<Identity> identity(StateReader state, String id) {
+    /** Returns the operation that stores a certificate with its key until it expires. */
+    SideOperation put(String id, Identity identity) {
+        return seal(
+                id,
+                chainPem(identity),
+                identity.key(),
+                identity.chain().getFirst().getNotAfter().toInstant());
+    }
+
+    /** Empty if the record is missing or damaged. */
+    Optional<Identity> identity(StateReader state, String id) {
         return state.side(KIND, id).flatMap(record -> {
             Sealed sealed = Json.read(record.content(), Sealed.class);
             try {
-                return Optional.of(new Identity(ecKey(id, sealed), PemBlocks.certificates(sealed.publicPart())));
+                List<X509Certificate> chain = PemBlocks.certificates(sealed.publicPart());
+                String algorithm = chain.getFirst().getPublicKey().getAlgorithm();
+                return Optional.of(new Identity(privateKey(id, sealed, algorithm), chain));
             } catch (SealBrokenException | GeneralSecurityException e) {
                 log.warn("discarding a certificate whose key cannot be opened record={}", id, e);
                 return Optional.empty();
@@ -199,16 +211,16 @@ final class CertificateVault {
                     KeyFactory.getInstance("EC")
                             .generatePublic(
                                     new X509EncodedKeySpec(Base64.getDecoder().decode(sealed.publicPart()))),
-                    ecKey(ACCOUNT, sealed));
+                    privateKey(ACCOUNT, sealed, "EC"));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the key of the ACME account is damaged", e);
         }
     }
 
-    private PrivateKey ecKey(String id, Sealed sealed) throws GeneralSecurityException {
+    private PrivateKey privateKey(String id, Sealed sealed, String algorithm) throws GeneralSecurityException {
         byte[] key = unwrap(id, sealed);
         try {
-            return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key));
+            return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(key));
         } finally {
             Arrays.fill(key, (byte) 0);
         }

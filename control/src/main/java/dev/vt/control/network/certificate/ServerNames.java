@@ -1,5 +1,6 @@
 package dev.vt.control.network.certificate;
 
+import dev.vt.control.cluster.membership.ApiName;
 import dev.vt.control.cluster.membership.ServerAddresses;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.framework.resource.StateReader;
@@ -86,6 +87,7 @@ public final class ServerNames {
     /** Returns the normalized published and advertised names of all servers, within the caller's transaction. */
     Set<String> all(Handle handle) {
         Set<String> names = new HashSet<>(own);
+        ApiName.find(handle).ifPresent(name -> names.add(name.domain()));
         handle.createQuery("SELECT content FROM log.side_records WHERE kind = :kind AND key <> ALL(:departed)")
                 .bind("kind", KIND)
                 .bindArray("departed", String.class, Servers.departedIds(handle))

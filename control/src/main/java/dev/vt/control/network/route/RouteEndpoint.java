@@ -48,7 +48,8 @@ record RouteEndpoint(
             @Schema.Id String edgeId,
             List<String> addresses,
 
-            @Doc("pending until the edge reports on the route.") @OneOf({"bound", "failed", "pending"})
+            @Doc("pending until the edge reports on the route, and while it is disconnected.")
+            @OneOf({"bound", "failed", "pending"})
             String status,
 
             @Doc("Whether the edge rejected its newest routing table and still uses an older one.")

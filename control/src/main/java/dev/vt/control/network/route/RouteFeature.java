@@ -8,6 +8,7 @@ import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.fleet.edge.Edge;
+import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
@@ -53,6 +54,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
     private final Routes routes;
     private final DesiredReleases desired;
     private final RouteCertificates certificates;
+    private final EdgePresence presence;
     private final List<OverviewSource> overview;
     private final VmTargets vmTargets;
     private final VmRouteCleanup cleanup;
@@ -63,12 +65,14 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
             Routes routes,
             Vms vms,
             DesiredReleases desired,
-            RouteCertificates certificates) {
+            RouteCertificates certificates,
+            EdgePresence presence) {
         super(context, Route.TYPE, RouteEvent.CODEC, new RouteProjection());
         this.envs = envs;
         this.routes = routes;
         this.desired = desired;
         this.certificates = certificates;
+        this.presence = presence;
         this.vmTargets = new VmTargets(vms);
         this.cleanup = new VmRouteCleanup(state, context.system(), routes, envs);
         this.overview = new RouteOverview(context.state(), context.clock()).sources();
@@ -164,13 +168,20 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                         return RouteEndpoint.of(
                                         route,
                                         edges,
-                                        Edges.of(handle, route.id()),
+                                        currentReports(handle, route),
                                         RouteBackends.count(handle, route),
                                         ipv4)
                                 .withCertificate(certificate(handle, route).orElse(null))
                                 .json(route);
                     });
         });
+    }
+
+    /** The last report of a lost edge does not show that it still serves. */
+    private List<Edges.RouteOnEdge> currentReports(Handle handle, Route route) {
+        return Edges.of(handle, route.id()).stream()
+                .filter(report -> !presence.isLost(report.edgeId()))
+                .toList();
     }
 
     private Optional<RouteCertificates.Unavailable> certificate(Handle handle, Route route) {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,13 @@ public final class Databases extends ResourceQueries<Database> {
     /** Also returns a deleted database. */
     public Database get(String id) {
         return select("id = ?", id).getFirst();
+    }
+
+    /** Returns the names of the undeleted databases, by the environment in which each runs. */
+    public static Map<String, String> namesByEnv(Handle handle) {
+        return handle.createQuery("SELECT * FROM databases WHERE deleted_at IS NULL")
+                .map((row, _) -> Database.of(row))
+                .collect(Collectors.toMap(Database::envId, Database::name));
     }
 
     public ListQuery.Rows<Database> page(Call call) {

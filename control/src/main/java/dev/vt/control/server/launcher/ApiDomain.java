@@ -62,6 +62,12 @@ public record ApiDomain(String name, @Nullable ApiCertificateSource certificate)
                 acme ? new ApiCertificateSource.Acme(name, challenges == null ? null : Path.of(challenges)) : null);
     }
 
+    /** Returns null if the API has no public name. */
+    @Nullable
+    ApiCertificateSource source() {
+        return certificate != null || name.isEmpty() ? certificate : new ApiCertificateSource.ClusterCa(name);
+    }
+
     /** Checks the operator's files. A server starts without this check, so that an expired certificate cannot stop the cluster. */
     public void checkFiles(List<String> errors, Clock clock) {
         if (certificate instanceof ApiCertificateSource.OwnFiles files) {

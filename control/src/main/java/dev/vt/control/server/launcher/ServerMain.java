@@ -195,7 +195,7 @@ public final class ServerMain {
                                     config.dev() ? RateLimiter.Limits.DEVELOPMENT : null,
                                     PasswordHash.Cost.RECOMMENDED,
                                     true),
-                            config.domain().certificate())) {
+                            config.domain().source())) {
                 if (config.command() == ServerConfig.Command.INIT) {
                     System.out.println("initialised " + dataDir.root() + "; next: vt server run --data-dir "
                             + dataDir.root() + ", and sign in with the code in "

@@ -5,6 +5,7 @@ import dev.vt.api.proto.ServerCompareRequest;
 import dev.vt.api.proto.ServerCompareResponse;
 import dev.vt.api.proto.ServerPlaneGrpc;
 import dev.vt.api.proto.ServerViewDigests;
+import dev.vt.control.cluster.membership.Departures;
 import dev.vt.control.cluster.membership.Servers.Server;
 import dev.vt.control.cluster.membership.StateComparison;
 import dev.vt.control.crypto.ca.ServerIdentity;
@@ -37,8 +38,11 @@ public final class ComparisonClient implements StateComparison.Peer {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final Supplier<ServerIdentity> identity;
+    private final Runnable onRemoved;
 
-    public ComparisonClient(Supplier<ServerIdentity> identity) {
+    /** @param onRemoved called when another server reports that this one was removed */
+    public ComparisonClient(Supplier<ServerIdentity> identity, Runnable onRemoved) {
+        this.onRemoved = onRemoved;
         this.identity = identity;
     }
 
@@ -67,8 +71,10 @@ public final class ComparisonClient implements StateComparison.Peer {
                                     answer.getDiskPath(), answer.getDiskTotalBytes(), answer.getDiskFreeBytes()))
                             .filter(disk -> disk.totalBytes() > 0)));
         } catch (StatusRuntimeException | IOException e) {
-            if (e instanceof StatusRuntimeException refused
-                    && refused.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
+            Status status = Status.fromThrowable(e);
+            if (Departures.REFUSAL.equals(status.getDescription())) {
+                onRemoved.run();
+            } else if (status.getCode() == Status.Code.PERMISSION_DENIED) {
                 // Either the other server has not applied our join yet, or the cluster was recovered without us.
                 log.warn("another server does not recognize this server as a member address={}", address);
             } else {

@@ -7,6 +7,7 @@ import dev.vt.api.proto.LogPlaneGrpc;
 import dev.vt.api.proto.NodePlaneGrpc;
 import dev.vt.api.proto.ServerPlaneGrpc;
 import dev.vt.api.proto.UsagePlaneGrpc;
+import dev.vt.control.cluster.membership.Departures;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.crypto.ca.CertificateAuthority;
 import dev.vt.control.crypto.ca.MemberIdentity;
@@ -149,8 +150,12 @@ public final class PeerAuthenticator implements ServerInterceptor {
                     Status.PERMISSION_DENIED.withDescription("forbidden: the certificate is not a " + kind + "'s"));
         }
         if (!isMember(identity.get(), CertificateAuthority.fingerprint(certificate.get()))) {
+            boolean departed = kind.equals("server")
+                    && servers.gone().containsKey(identity.get().id());
             return refuse(
-                    call, Status.PERMISSION_DENIED.withDescription("forbidden: the certificate is no longer valid"));
+                    call,
+                    Status.PERMISSION_DENIED.withDescription(
+                            departed ? Departures.REFUSAL : "forbidden: the certificate is no longer valid"));
         }
         Context context = Context.current().withValue(PEER, identity.get());
         return Contexts.interceptCall(context, call, headers, next);

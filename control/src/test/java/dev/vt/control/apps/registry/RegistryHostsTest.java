@@ -6,6 +6,7 @@ import dev.vt.images.RegistryHost;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,13 +16,20 @@ class RegistryHostsTest {
         return new RegistryHosts(
                 new InetSocketAddress(InetAddress.ofLiteral(address), 8440),
                 new RegistrySettings("vt.example", List.of("vt.example", "Host1"), Set.of(), Set.of()),
-                () -> Stream.of(servers).map(RegistryHost::parse).toList());
+                () -> Stream.of(servers).map(RegistryHost::parse).toList(),
+                () -> Optional.of("shared.example"));
     }
 
     private static List<String> builtIn(RegistryHosts hosts, String... candidates) {
         return Stream.of(candidates)
                 .filter(host -> hosts.contains(RegistryHost.parse(host)))
                 .toList();
+    }
+
+    @Test
+    void theSharedNameOfTheApiIsBuiltInWhereverItResolves() {
+        assertThat(builtIn(listeningOn("::"), "shared.example:8440", "shared.example:5000"))
+                .containsExactly("shared.example:8440");
     }
 
     @Test

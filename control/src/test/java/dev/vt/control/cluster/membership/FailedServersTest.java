@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that an unreachable server is removed after ten minutes, unless that would lose the quorum. The leader is a.
+ * Tests that an unreachable voter is selected after ten minutes, unless that would lose the quorum. The leader is a.
  */
 class FailedServersTest {
     private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -73,7 +73,7 @@ class FailedServersTest {
     }
 
     @Test
-    void aServerIsRemovedOnlyIfAnotherOfItsRegionResponds() {
+    void aVoterIsSelectedOnlyIfAnotherOfItsRegionResponds() {
         regions.putAll(Map.of("a", "fra", "b", "lon", "c", "iad", "d", "iad"));
         voters("a", "b", "c");
         observer("d");
@@ -85,15 +85,16 @@ class FailedServersTest {
     }
 
     @Test
-    void aSilentObserverIsGivenUpToo() {
+    void aSilentObserverHasNoVoteToLose() {
         voters("a", "b", "c");
         observer("d");
         silence.put("d", LIMIT);
-        assertThat(next()).contains("d");
+
+        assertThat(next()).isEmpty();
     }
 
     @Test
-    void aServerThatHasNotJoinedYetIsNotRemoved() {
+    void aServerThatHasNotJoinedYetIsNotSelected() {
         voters("a");
         observer("b");
         silence.remove("b");
@@ -111,7 +112,7 @@ class FailedServersTest {
     }
 
     @Test
-    void theLongestSilentServerIsRemovedFirst() {
+    void theLongestSilentVoterIsSelectedFirst() {
         voters("a", "b", "c", "d", "e");
         silence.put("d", LIMIT.plusSeconds(1));
         silence.put("e", LIMIT);

@@ -199,6 +199,27 @@ class MembershipPlanTest {
     }
 
     @Test
+    void oneOfThreeVotersLosesItsVoteOnlyToAReplacement() {
+        List.of("a", "b", "c").forEach(id -> member(id, true));
+        known("a", "b", "c");
+        silence.put("c", Duration.ofHours(1));
+        assertThat(plan(3).afterFailure("c")).isEmpty();
+
+        member("d", false);
+        known("d");
+        assertThat(plan(3).afterFailure("c")).contains(new Step.Demote("c"));
+    }
+
+    @Test
+    void oneOfFiveVotersLosesItsVoteWithoutAReplacement() {
+        List.of("a", "b", "c", "d", "e").forEach(id -> member(id, true));
+        known("a", "b", "c", "d", "e");
+        silence.put("e", Duration.ofHours(1));
+
+        assertThat(plan(5).afterFailure("e")).contains(new Step.Demote("e"));
+    }
+
+    @Test
     void anIneligibleVoterIsDemoted() {
         member("a", true);
         member("b", true);

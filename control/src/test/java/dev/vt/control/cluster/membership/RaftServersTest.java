@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.apps.registry.RegistryFeature;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.server.launcher.JoinException;
 import dev.vt.control.testing.RaftServers;
@@ -173,39 +174,58 @@ class RaftServersTest extends RaftServers {
         allEqual();
     }
 
-    /** An unreachable server is removed after the configured time, here the minimum of one minute. */
+    /** An unreachable voter is replaced after the configured time, here the minimum of one minute. */
     @Test
-    void aServerThatFailedIsRemoved() throws Exception {
+    void aFailedServerReturnsUnlessAnOperatorRemovedIt() throws Exception {
         Server first = founded("a");
         joined("b", first);
         joined("c", first);
         await("three voters", () -> voters(first) == 3);
+        Server spare = joined("d", first);
         configure(first, 1, Json.object().put("remove_failed_after_seconds", 60));
         Server leader = leader();
-        Server dead =
+        Server failed =
                 servers.stream().filter(server -> server != leader).findFirst().orElseThrow();
 
-        dead.close();
+        failed.close();
+        await("the spare server votes", () -> voters(leader) == 3 && isVoter(leader, spare));
+        assertThat(isVoter(leader, failed)).isFalse();
+        assertThat(leader.send("GET", "/v1/orgs", null)
+                        .headers()
+                        .firstValue("Vt-Servers")
+                        .orElseThrow()
+                        .split(",", -1))
+                .containsExactlyInAnyOrderElementsOf(servers.stream()
+                        .map(server -> server.addresses().api().toString())
+                        .toList());
 
+        failed.start();
         await(
-                "the group is two",
-                () -> leader.running()
-                                .raftLog()
-                                .membership()
-                                .current()
-                                .members()
-                                .size()
-                        == 2);
-        assertThat(leader.get("/v1/servers").path("items").findValuesAsText("id"))
-                .hasSize(2)
-                .doesNotContain(dead.id);
-        assertThat(leader.get("/v1/cluster/events?type=server.left").toString()).contains("\"failed\"");
-        assertThat(leader.send("POST", "/v1/orgs", Json.object().put("name", "after"))
-                        .statusCode())
-                .isEqualTo(201);
-        servers.remove(dead);
-        dead.database.close();
+                "it accepts writes",
+                () -> failed.send("POST", "/v1/orgs", Json.object().put("name", "after"))
+                                .statusCode()
+                        == 201);
+        spare.close();
+        await(
+                "the spare server is removed",
+                () -> leader.send("DELETE", path(spare), null).statusCode() == 200);
+        await("the first one votes again", () -> voters(leader) == 3 && isVoter(leader, failed));
+
+        spare.start();
+        await(
+                "the removed server reports it",
+                () -> spare.send("GET", "/v1/servers", null).body().contains("no longer a member"));
+        assertThat(spare.send("GET", "/readyz", null).body())
+                .contains("removed")
+                .doesNotContain("no leader");
+        spare.close();
+        servers.remove(spare);
+        spare.database.close();
         allEqual();
+        for (Server server : servers) {
+            assertThat(server.dataDir.resolve(RegistryFeature.MISSING_BLOBS_FILE))
+                    .hasContent("0");
+        }
     }
 
     /** A server whose log diverges stops serving permanently, while the others continue. */

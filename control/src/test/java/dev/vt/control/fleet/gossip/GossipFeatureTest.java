@@ -114,7 +114,7 @@ class GossipFeatureTest {
             assertThat(get("/v1/cluster/members").path("items").findValuesAsText("state"))
                     .containsExactly("alive", "alive");
             assertThat(get("/v1/cluster/doctor").path("items").findValuesAsText("name"))
-                    .contains("ports", "backups");
+                    .contains("ports", "backups", "redundancy");
 
             byte[] first = membership.getGossipKeys(0).substring(Integer.BYTES).toByteArray();
             assertThat(server.operator().send("POST", KEYS + "/rotate", null).status())

@@ -17,6 +17,8 @@ import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,7 @@ class ApiOrdersTest {
     @TempDir
     Path directory;
 
+    private final List<CertificateEvent.ChallengePublished> shared = new ArrayList<>();
     private final int httpPort = Pebble.freePort();
     private final int httpsPort = Pebble.freePort();
 
@@ -46,7 +49,8 @@ class ApiOrdersTest {
                         server.control().store(),
                         server.control().system(),
                         new CertificateVault(MasterKeyFile.open(server.dataDir().resolve("master.key"))),
-                        Clock.fixed(server.now(), ZoneOffset.UTC)));
+                        Clock.fixed(server.now(), ZoneOffset.UTC),
+                        shared::add));
         Optional<Identity> issued =
                 orders.orderIfDue(config, new ApiChallenges.Ports(httpPort, httpsPort, untrusted()), null);
         if (issued.isPresent()) {
@@ -98,6 +102,7 @@ class ApiOrdersTest {
             pebble.pointAtLoopback(DOMAIN);
             assertThat(start(new AcmeSection(pebble.directoryUrl(), "ops@example.com", pebble.trustedCa(), "", 0)))
                     .isPresent();
+            assertThat(shared).as("the challenges for other servers").hasSize(1);
         } finally {
             cdn.stop(0);
         }

@@ -263,6 +263,8 @@ class RouteHandlersTest {
             assertThat(endpointAfter(stream, route, "bound", "no_ready_backend"))
                     .isEqualTo("pending");
         }
+        server.advance(Duration.ofSeconds(31));
+        assertThat(stateWith("edge_not_applied")).as("without the edge").isEqualTo("pending");
     }
 
     /** Waits until the endpoint has the reason, and returns its state. */
@@ -273,6 +275,10 @@ class RouteHandlersTest {
                         .setStatus(status)
                         .setReasonCode(status.equals("failed") ? "bind_failed" : ""))
                 .build());
+        return stateWith(reason);
+    }
+
+    private String stateWith(String reason) {
         long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
         while (true) {
             JsonNode endpoint =

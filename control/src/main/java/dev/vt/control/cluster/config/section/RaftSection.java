@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param compareEvery how often the leader compares the voters with the desired number
  * @param promoteAfterUp how long an observer must be up before it can become a voter
  * @param promoteMaxLag the maximum number of log entries by which an observer may lag and still be promoted
- * @param removeFailedAfter how long a server must be unreachable before it is removed
+ * @param removeFailedAfter how long a voter must be unreachable before it can lose its vote; it stays a member
  * @param transferWithin the timeout of a leadership transfer
  * @param noLeaderWait how long a write waits for a leader
  * @param electionTimeoutMin the minimum of the randomized election timeout
