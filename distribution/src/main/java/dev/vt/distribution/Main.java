@@ -1,6 +1,7 @@
 package dev.vt.distribution;
 
 import dev.vt.cli.Cli;
+import dev.vt.cli.http.PinnedAddresses;
 import dev.vt.cli.prompt.Prompt;
 import dev.vt.cli.shell.Interrupts;
 import dev.vt.cli.shell.Shell;
@@ -78,6 +79,7 @@ public final class Main {
 
     /** On Ctrl-C the command gets a short time to finish cleanly; then the JVM exits with code 130. */
     private static int client(String[] args) {
+        PinnedAddresses.enable();
         Interrupts interrupts = new Interrupts();
         CountDownLatch ended = new CountDownLatch(1);
         Runtime.getRuntime()

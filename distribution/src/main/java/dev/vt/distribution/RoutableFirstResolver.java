@@ -1,5 +1,6 @@
 package dev.vt.distribution;
 
+import dev.vt.cli.http.PinnedAddresses;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -10,13 +11,15 @@ import java.net.spi.InetAddressResolverProvider;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Orders the addresses of every name that this process resolves, so that the first is one to which the host has a
  * route. Java's clients connect only to the first address, and Java puts IPv4 first even on an IPv6-only host. No
- * address is added or removed. The JVM loads this class as a service (ADR 198). Thread-safe.
+ * address is added or removed, except that the client pins the API's name to one server ({@link PinnedAddresses}).
+ * The JVM loads this class as a service (ADR 198). Thread-safe.
  */
 public final class RoutableFirstResolver extends InetAddressResolverProvider {
     private static final int DISCARD_PORT = 9;
@@ -32,6 +35,10 @@ public final class RoutableFirstResolver extends InetAddressResolverProvider {
         return new InetAddressResolver() {
             @Override
             public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
+                Optional<InetAddress> pinned = PinnedAddresses.of(host);
+                if (pinned.isPresent()) {
+                    return pinned.stream();
+                }
                 return ordered(system.lookupByName(host, policy).toList(), RoutableFirstResolver::isRoutable).stream();
             }
 

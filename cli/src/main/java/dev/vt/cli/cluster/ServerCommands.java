@@ -149,7 +149,7 @@ final class ServerCommands {
     static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc cluster = session.api().get("/v1/cluster", "reading the cluster");
+            Doc cluster = connected(session);
             Doc self = self(session, cluster);
             boolean leads = cluster.str("leader_id").equals(self.str("id"));
             Map<String, Object> item = new LinkedHashMap<>();
@@ -175,7 +175,7 @@ final class ServerCommands {
     static final class Snapshot extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc self = self(session, session.api().get("/v1/cluster", "reading the cluster"));
+            Doc self = self(session, connected(session));
             Doc taken = session.change(
                     "POST",
                     "/v1/servers/" + self.str("id") + "/snapshot",
@@ -198,7 +198,7 @@ final class ServerCommands {
     static final class Leave extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc self = self(session, session.api().get("/v1/cluster", "reading the cluster"));
+            Doc self = self(session, connected(session));
             String name = self.str("name");
             Confirm.byTyping(session, name, "remove server " + name + " from its cluster");
             Doc response = session.change(
@@ -210,6 +210,11 @@ final class ServerCommands {
                     .print(session);
             return 0;
         }
+    }
+
+    private static Doc connected(Session session) {
+        session.useOnlyConfiguredServers();
+        return session.api().get("/v1/cluster", "reading the cluster");
     }
 
     private static Doc self(Session session, Doc cluster) {

@@ -1,5 +1,6 @@
 package dev.vt.cli.core;
 
+import dev.vt.cli.config.KnownServers;
 import dev.vt.cli.config.Settings;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
@@ -107,13 +108,25 @@ public final class Session {
         return servers().first();
     }
 
+    /** Turns off the failover to discovered servers, for a command that acts on the server that responds. Call it first. */
+    public void useOnlyConfiguredServers() {
+        servers = configuredServers();
+    }
+
+    private Optional<String> explicitServer() {
+        return firstSet(globals.server, shell.env().get("VT_SERVER"));
+    }
+
+    private Servers configuredServers() {
+        return Servers.of(
+                firstSet(explicitServer().orElse(null), context().get("server")).orElse(DEFAULT_SERVER));
+    }
+
     private Servers servers() {
         if (servers == null) {
-            servers = Servers.of(firstSet(
-                            globals.server,
-                            shell.env().get("VT_SERVER"),
-                            context().get("server"))
-                    .orElse(DEFAULT_SERVER));
+            Servers configured = configuredServers();
+            KnownServers known = new KnownServers(shell.directory("cache"), configured.first());
+            servers = configured.discovering(explicitServer().isPresent() ? "" : known.urls(), known::update);
         }
         return servers;
     }

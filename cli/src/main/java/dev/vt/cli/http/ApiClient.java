@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -183,7 +184,7 @@ public final class ApiClient {
      */
     public Http.Response download(String path, Duration readTimeout, String activity) {
         try {
-            Http.Response response = exchange("GET", path, null, null, null, BINARY, readTimeout, false);
+            Http.Response response = open("GET", path, null, BINARY, readTimeout);
             debug("GET", path, response.status());
             if (response.status() < 300) {
                 return response;
@@ -204,9 +205,15 @@ public final class ApiClient {
 
     /** Returns the response headers, whatever the status. Does not retry. */
     public Map<String, String> headers(String path) throws IOException {
-        try (Http.Response response =
-                exchange("GET", path, null, null, null, "application/json", connection.timeout(), false)) {
+        try (Http.Response response = open("GET", path, null, "application/json", connection.timeout())) {
             return response.headers();
+        }
+    }
+
+    /** Finds a reachable server before another HTTP client connects to the API's name. */
+    public void selectServer() {
+        if (connection.servers().size() > 1) {
+            get("/v1/version", "finding a server");
         }
     }
 
@@ -232,6 +239,9 @@ public final class ApiClient {
                 byte[] content = response.readAll();
                 debug(method, path, response.status());
                 if (response.status() < 300) {
+                    if (response.headers().get("vt-servers") instanceof String urls) {
+                        connection.servers().report(urls);
+                    }
                     if (response.headers().get("vt-event-id") instanceof String id) {
                         lastEventId = Math.max(lastEventId, Long.parseLong(id));
                     }
@@ -292,8 +302,7 @@ public final class ApiClient {
             Duration readTimeout,
             LineConsumer lines)
             throws IOException {
-        try (Http.Response response =
-                exchange(method, path, encode(body), null, null, "application/x-ndjson", readTimeout, false)) {
+        try (Http.Response response = open(method, path, encode(body), "application/x-ndjson", readTimeout)) {
             debug(method, path, response.status());
             if (response.status() == 503) {
                 // For example a server that is cut off from the leader; another one may serve the stream.
@@ -329,6 +338,21 @@ public final class ApiClient {
         };
     }
 
+    /** Sends a request once, to the first server that accepts a connection. */
+    private Http.Response open(String method, String path, @Nullable Body body, String accept, Duration readTimeout)
+            throws IOException {
+        for (int left = connection.servers().size() - 1; ; left--) {
+            try {
+                return exchange(method, path, body, null, null, accept, readTimeout, false);
+            } catch (ConnectException e) {
+                if (left == 0) {
+                    throw e;
+                }
+                connection.servers().advance();
+            }
+        }
+    }
+
     private Http.Response exchange(
             String method,
             String path,
@@ -357,9 +381,10 @@ public final class ApiClient {
         if (lastEventId > 0) {
             headers.put("Vt-Min-Event-Id", Long.toString(lastEventId));
         }
+        Servers.Target target = connection.servers().target();
         URI uri;
         try {
-            uri = URI.create(server());
+            uri = URI.create(target.url());
         } catch (IllegalArgumentException e) {
             throw badServer();
         }
@@ -373,14 +398,27 @@ public final class ApiClient {
             throw badServer();
         }
         boolean failsOver = connection.servers().size() > 1;
-        return Http.send(
-                new Http.Request(method, uri, headers, body == null ? null : body.content()),
-                failsOver ? FAILOVER_CONNECT_TIMEOUT : CONNECT_TIMEOUT,
-                failsOver ? FAILOVER_HANDSHAKE_TIMEOUT : readTimeout,
-                readTimeout,
-                connection.tls(),
-                connection.interrupts(),
-                repeatable && "https".equals(uri.getScheme()) ? spare : null);
+        if (failsOver && target.address() != null) {
+            PinnedAddresses.pin(uri.getHost(), target.address());
+        }
+        try {
+            return Http.send(
+                    new Http.Request(method, uri, headers, body == null ? null : body.content(), target.address()),
+                    failsOver ? FAILOVER_CONNECT_TIMEOUT : CONNECT_TIMEOUT,
+                    failsOver ? FAILOVER_HANDSHAKE_TIMEOUT : readTimeout,
+                    readTimeout,
+                    connection.tls(),
+                    connection.interrupts(),
+                    repeatable && "https".equals(uri.getScheme()) ? spare : null);
+        } catch (SSLHandshakeException e) {
+            if (!connection.servers().isDiscovered()) {
+                throw e;
+            }
+            // The user did not choose this server, so its certificate is no reason to stop or to sign in again.
+            ConnectException unsent = new ConnectException("no server with a trusted certificate responds");
+            unsent.initCause(e);
+            throw unsent;
+        }
     }
 
     private CliException badServer() {

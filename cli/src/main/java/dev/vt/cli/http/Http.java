@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Socket;
@@ -38,8 +39,18 @@ public final class Http {
      * An HTTP request.
      *
      * @param body null for none
+     * @param address where to connect; null for the first address of the URI's host
      */
-    public record Request(String method, URI uri, Map<String, String> headers, byte @Nullable [] body) {}
+    public record Request(
+            String method,
+            URI uri,
+            Map<String, String> headers,
+            byte @Nullable [] body,
+            @Nullable InetAddress address) {
+        public Request(String method, URI uri, Map<String, String> headers, byte @Nullable [] body) {
+            this(method, uri, headers, body, null);
+        }
+    }
 
     /** A response whose body has not been read yet. The caller must close it. Header names are lower case. */
     public static final class Response implements AutoCloseable {
@@ -133,7 +144,7 @@ public final class Http {
             Interrupts interrupts,
             @Nullable SpareLink spare)
             throws IOException {
-        Link reused = spare == null ? null : spare.take(origin(request.uri()));
+        Link reused = spare == null ? null : spare.take(origin(request));
         if (reused != null) {
             try {
                 interrupts.watch(reused.plain());
@@ -144,7 +155,7 @@ public final class Http {
                 }
             }
         }
-        Link link = connect(request.uri(), connectTimeout, handshakeTimeout, tls, interrupts);
+        Link link = connect(request, connectTimeout, handshakeTimeout, tls, interrupts);
         return exchange(link, request, readTimeout, interrupts, spare);
     }
 
@@ -152,23 +163,33 @@ public final class Http {
         return uri.getPort() > 0 ? uri.getPort() : "https".equals(uri.getScheme()) ? 443 : 80;
     }
 
-    private static String origin(URI uri) {
-        return uri.getScheme() + "://" + uri.getHost() + ":" + port(uri);
+    private static String origin(Request request) {
+        URI uri = request.uri();
+        return uri.getScheme() + "://" + uri.getHost() + ":" + port(uri) + " " + request.address();
     }
 
     private static Link connect(
-            URI uri, Duration timeout, Duration handshakeTimeout, @Nullable SSLContext tls, Interrupts interrupts)
+            Request request,
+            Duration timeout,
+            Duration handshakeTimeout,
+            @Nullable SSLContext tls,
+            Interrupts interrupts)
             throws IOException {
+        URI uri = request.uri();
         String host = uri.getHost();
         String address = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
         Socket plain = new Socket();
         interrupts.watch(plain);
         try {
-            plain.connect(new InetSocketAddress(address, port(uri)), millis(timeout));
+            plain.connect(
+                    request.address() == null
+                            ? new InetSocketAddress(address, port(uri))
+                            : new InetSocketAddress(request.address(), port(uri)),
+                    millis(timeout));
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(millis(handshakeTimeout));
             if (!"https".equals(uri.getScheme())) {
-                return new Link(origin(uri), plain, plain);
+                return new Link(origin(request), plain, plain);
             }
             SSLSocketFactory factory =
                     tls == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : tls.getSocketFactory();
@@ -177,7 +198,7 @@ public final class Http {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             encrypted.setSSLParameters(parameters);
             encrypted.startHandshake();
-            return new Link(origin(uri), plain, encrypted);
+            return new Link(origin(request), plain, encrypted);
         } catch (IOException | RuntimeException e) {
             interrupts.forget(plain);
             plain.close();

@@ -8,7 +8,7 @@ import java.net.Socket;
 /**
  * An open connection to a server.
  *
- * @param origin the scheme, host and port
+ * @param origin the scheme, host, port and address
  * @param plain the TCP socket, which another thread can close without waiting for a TLS read
  * @param socket the TLS socket, or the TCP socket again
  */

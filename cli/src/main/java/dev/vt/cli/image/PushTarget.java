@@ -113,6 +113,7 @@ final class PushTarget {
         RegistryTrust trust = ca.map(RegistryTrust::only).orElse(RegistryTrust.SYSTEM);
         Optional<URI> server = serverUrl(session, host);
         if (server.isPresent()) {
+            session.publicApi().selectServer();
             return Optional.of(
                     RegistryRoute.unguarded("http".equals(server.get().getScheme()), trust));
         }
