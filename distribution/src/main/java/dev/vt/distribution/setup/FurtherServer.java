@@ -1,5 +1,6 @@
 package dev.vt.distribution.setup;
 
+import dev.vt.control.apps.registry.RegistryFeature;
 import dev.vt.control.server.launcher.JoinException;
 import dev.vt.control.server.launcher.LocalApi;
 import dev.vt.control.server.launcher.ServerJoin;
@@ -9,17 +10,25 @@ import dev.vt.kernel.IoErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
-/** Sets up this machine as a further server of a cluster. It may be a node as well. */
+/** Sets up this machine as a further server of a cluster. With {@link MachineTokens}, it gets an agent and an edge too. */
 final class FurtherServer {
     private static final String NEW_COMMAND = "get a new command on a server: sudo vt setup --add-servers 1";
     private static final Path TOKEN_FILE = Path.of("/run/vt-server.token");
     private static final Path KEY_FILE = Path.of("/run/vt-server.key");
     private static final Path CA_FILE = Path.of("/run/vt-server.ca");
+
+    /** Checks the ports of the agent and the edge, and returns the warnings. */
+    @FunctionalInterface
+    interface NodePorts {
+        List<String> check() throws IOException, InterruptedException, SetupException;
+    }
 
     private final Host host;
     private final Members.Enrollment enrollment;
@@ -34,7 +43,8 @@ final class FurtherServer {
         this.dataDir = settings.path("data_dir", Service.SERVER.dataDir());
     }
 
-    ServerSummary run(Members.TokenSource tokens) throws IOException, InterruptedException, SetupException {
+    ServerSummary run(Members.TokenSource tokens, DriverChoice choice, NodePorts nodePorts)
+            throws IOException, InterruptedException, SetupException {
         boolean joined = Files.exists(dataDir.resolve("server.pem"));
         Path ca = dataDir.resolve(joined ? "server-ca.pem" : "ca.pem");
         if (Files.exists(ca) && !(joined && Members.trusts(ca, enrollment.fingerprint()))) {
@@ -44,12 +54,46 @@ final class FurtherServer {
                             + Service.SERVER.configFile() + " and the content of " + dataDir + " away");
         }
         List<String> warnings = new ArrayList<>(new PortCheck(host).require(Port.ofServer(settings), ""));
+        Optional<MachineTokens> machine = machineTokens(tokens, joined);
+        if (machine.isPresent()) {
+            warnings.addAll(nodePorts.check());
+            choice.check();
+        }
         if (joined) {
             warnings.addAll(enrollment.unchangedRegion());
+        } else {
+            join(machine.isPresent() ? machine.get().server() : tokens.token());
         }
-        if (!joined) {
-            join(tokens.token());
+        startServer();
+        NodeFacts node = null;
+        if (machine.isPresent()) {
+            Members members = new Members(host, enrollment);
+            node = members.startAgent(machine.get()::node, choice);
+            members.startEdge(machine.get()::edge);
         }
+        awaitImages().ifPresent(warnings::add);
+        return new ServerSummary(
+                ServerSettings.url(settings),
+                enrollment.address(),
+                node,
+                Members.isEnrolled(Service.EDGE),
+                warnings.stream().distinct().toList());
+    }
+
+    /** A repeated setup does not need the token file. */
+    private static Optional<MachineTokens> machineTokens(Members.TokenSource tokens, boolean joined)
+            throws IOException, SetupException {
+        try {
+            return MachineTokens.parse(tokens.token());
+        } catch (NoSuchFileException e) {
+            if (joined) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private void startServer() throws IOException, InterruptedException, SetupException {
         // A later plain "vt setup" on this machine must not offer to reset a password.
         Files.write(FirstMachine.completionMarker(dataDir), new byte[0]);
         host.start(Service.SERVER, settings, false);
@@ -59,7 +103,18 @@ final class FurtherServer {
                 "the server to catch up; port " + ServerSettings.port(settings, "raft_listen")
                         + " must be open between all servers",
                 () -> LocalApi.isReady(dataDir));
-        return new ServerSummary(ServerSettings.url(settings), warnings);
+    }
+
+    /** Returns a warning if some content could not be copied. */
+    private Optional<String> awaitImages() throws IOException, InterruptedException, SetupException {
+        Path report = dataDir.resolve(RegistryFeature.MISSING_BLOBS_FILE);
+        host.step("Waiting for the server to copy the images of the built-in registry");
+        host.await(Service.SERVER, "the images; the copy continues, so repeat the command", () -> Files.exists(report));
+        return Optional.of(Files.readString(report).strip())
+                .filter(missing -> !missing.equals("0"))
+                .map(missing -> "this server still lacks " + missing
+                        + " files of the built-in registry, and keeps trying to copy them; see: "
+                        + Service.SERVER.logCommand());
     }
 
     private void join(String token) throws IOException, InterruptedException, SetupException {

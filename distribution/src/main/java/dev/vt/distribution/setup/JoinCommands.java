@@ -9,8 +9,9 @@ record JoinCommands(@JsonProperty("join_commands") List<String> commands) implem
     @Override
     public void print(PrintStream out) {
         out.println("OK    this server accepts further servers");
-        out.println("\nOpen ports 8440-8442 and 7403-7404/udp between the servers. Install the package on each new"
-                + " server, and paste one command there:");
+        out.println(
+                "\nEach new machine gets a server, an agent and an edge, and needs the same open ports as this one, and 8442"
+                        + " between the servers. Install the package on each, and paste one command there:");
         commands.forEach(command -> out.println("\n  " + command));
         out.println("\nEach command works once, for an hour. Keep it secret until then: it fetches the master key.");
     }

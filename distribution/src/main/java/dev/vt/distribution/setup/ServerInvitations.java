@@ -38,7 +38,9 @@ final class ServerInvitations {
         for (int i = 0; i < count; i++) {
             String token = operator.enrollmentToken("server");
             MasterKeyGrants.grant(dataDir, token, Clock.systemUTC().instant());
-            commands.add(JoinCommand.of(token, "server", grpc, fingerprint));
+            MachineTokens tokens =
+                    new MachineTokens(token, operator.enrollmentToken("node"), operator.enrollmentToken("edge"));
+            commands.add(JoinCommand.of(tokens.word(), "server", grpc, fingerprint));
         }
         return new JoinCommands(commands);
     }

@@ -15,6 +15,15 @@ class SetupTest {
     }
 
     @Test
+    void oneWordCarriesTheTokensOfAMachine() {
+        MachineTokens tokens = new MachineTokens("vt_enr_s", "vt_enr_n", "vt_enr_e");
+
+        assertThat(MachineTokens.parse(JoinCommand.quoted(tokens.word()))).contains(tokens);
+        assertThat(MachineTokens.parse("vt_enr_s")).isEmpty();
+        assertThat(tokens.toString()).doesNotContain("vt_enr");
+    }
+
+    @Test
     void thePrintedJoinCommandIsAccepted() {
         String command = JoinCommand.of("vt_enr_x", "edge", "192.0.2.1:8441", "sha256:" + "ab".repeat(32));
         assertThat(command).startsWith("echo vt_enr_x | sudo vt setup ");
@@ -31,7 +40,8 @@ class SetupTest {
         String flags = command.replaceFirst(".* setup ", "");
         assertThat(flags).endsWith(" --token-file - --server").doesNotContain("vt_enr_x");
         assertThat(problems(flags)).isEmpty();
-        assertThat(problems(flags + " --containers")).singleElement().asString().contains("not to --server");
+        assertThat(problems(flags + " --containers")).isEmpty();
+        assertThat(problems(flags + " --edge")).singleElement().asString().contains("not to --server");
     }
 
     @Test
