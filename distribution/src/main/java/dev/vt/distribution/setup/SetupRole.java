@@ -125,14 +125,17 @@ public final class SetupRole implements RoleCommand {
     @Option(names = "--edge", description = "With --join: add an edge to a machine that is already a node.")
     boolean edge;
 
-    @Option(names = "--server", description = "With --join: make this machine a server instead of a node.")
+    @Option(
+            names = "--server",
+            description =
+                    "With --join: make this machine a server, and with a command of --add-servers also a node and an edge.")
     boolean server;
 
     @Option(
             names = "--add-servers",
             paramLabel = "COUNT",
             description = "On a server: switch it to Raft mode if necessary, and print a command for each new server."
-                    + " A cluster of three survives the loss of one.")
+                    + " Each also gets an agent and an edge.")
     @Nullable
     Integer addServers;
 
@@ -179,8 +182,8 @@ public final class SetupRole implements RoleCommand {
             validateAddServers(addServers, problems);
             return;
         }
-        if (server && (edge || containers || allowEmulation || !skippedPorts.isEmpty())) {
-            problems.add("--edge, --containers, --allow-emulation and --skip-port apply to a node, not to --server");
+        if (server && edge) {
+            problems.add("--edge applies to a node, not to --server");
         }
         if (name != null && !name.matches(NAME)) {
             problems.add("--name must be 1 to 32 lower-case letters, digits or dashes, starting with a letter");
@@ -325,7 +328,10 @@ public final class SetupRole implements RoleCommand {
         Members members = new Members(host, enrollment);
         members.requireSameCluster();
         if (server) {
-            return new FurtherServer(host, enrollment).run(this::token);
+            Report added =
+                    new FurtherServer(host, enrollment).run(this::token, driverChoice(host), () -> checkPorts(host));
+            Files.deleteIfExists(SAVED_TOKEN);
+            return added;
         }
         List<String> warnings = new ArrayList<>(checkPorts(host));
         if (Members.isEnrolled(edge ? Service.EDGE : Service.AGENT)) {
@@ -347,7 +353,7 @@ public final class SetupRole implements RoleCommand {
         if (!Members.isEnrolled(Service.AGENT)) {
             ports.add(Port.wireguard(Port.WIREGUARD, true));
         }
-        if (edge) {
+        if (edge || server) {
             ports.addAll(Port.http(RoleSettings.of(Service.EDGE), Port.HTTP));
             ports.addAll(Port.ofEdge(RoleSettings.of(Service.EDGE)));
         }
