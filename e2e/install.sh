@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The packages on fresh machines with systemd and without a JDK: the commands of the getting-started pages, then an upgrade under load,
-# a reboot, a removal, three servers and a password reset. Hosts: three machines, a laptop, and DNS with Pebble as the CA. VMs are emulated.
+# a reboot and a removal. Hosts: two machines, a laptop, and DNS with Pebble as the CA. VMs are emulated.
 # Needs root and the output of ./dev package.
 # e2e/install.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME.
 set -euo pipefail
@@ -10,9 +10,9 @@ source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/steps.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-install}
-hosts_count=5
+hosts_count=4
 hosts_ipv4=yes
-first=1 second=2 laptop=3 services_host=4 third=5
+first=1 second=2 laptop=3 services_host=4
 home=${VT_E2E_HOME:-$(mktemp -d /var/tmp/vt-install-XXXXXX)}
 source e2e/lib/services.sh
 source e2e/lib/machines.sh
@@ -22,7 +22,7 @@ domain=vt.example.test
 image=$domain:8440/main/hello:1
 roots=$home/services/pebble-root.pem
 max_commands=8
-all_steps=(nixos machines ports first second laptop console_cli app repeat upgrade reboot certificate wildcard edge remove archive servers password)
+all_steps=(nixos machines ports first second laptop console_cli app repeat upgrade reboot certificate wildcard edge remove archive)
 
 # follow MACHINE BLOCK: runs a block of the manual. Only vt setup gets more flags: the test has its own CA, and no KVM.
 follow() {
@@ -36,7 +36,6 @@ follow() {
         expect_text "$work/all" '^  sudo vt setup .* --containers$'
         command=$(grep -- '^  sudo vt setup .* --allow-emulation$' "$work/all")
         ;;
-      *"vt setup --add-servers"*) ;;
       *"vt setup"*) command+=" --acme-directory https://acme.example.test:14000/dir --acme-ca-file acme-ca.pem --allow-emulation" ;;
     esac
     echo "$command" >> "$home/commands"
@@ -60,8 +59,7 @@ api() {
 }
 # lists MACHINE PATH COUNT CONDITION
 lists() { [ "$(api "$1" "$2" | jq "[.items[] | select($4)] | length")" = "$3" ]; }
-# nodes_online COUNT [MACHINE]
-nodes_online() { lists "${2:-$first}" /v1/nodes "$1" '.health == "online"'; }
+nodes_online() { lists $first /v1/nodes "$1" '.health == "online"'; }
 ready_instances() {
   local org env
   org=/v1/orgs/$(api $first /v1/orgs | jq -er '.items[0].id') && env=$(api $first "$org/envs" | jq -er '.items[0].id') &&
@@ -354,66 +352,6 @@ step_archive() {
   expect_within 600 ready_instances 2
 }
 
-# via_third COMMAND: runs a client command as the operator, against the third server.
-via_third() { as_user_on $third "VT_SERVER=https://192.0.2.$third:8440 VT_CA_FILE=ca.pem VT_TOKEN=\$(cat token) vt $1"; }
-edge_follows_another() { prints "\"server\" : \"192.0.2.[$second$third]:" as_root_on $first vt edge status --data-dir /var/lib/vt/edge; }
-
-# The second machine is a node already, and the third is new.
-step_servers() {
-  local joins
-  machine_create $third third
-  machine_boot $third
-  give $third distribution/target/vt_*_amd64.deb
-  run 0 $third 'sudo apt install ./vt_*_amd64.deb'
-  follow $first servers
-  mapfile -t joins < <(grep -- 'vt setup --join' "$work/out")
-  run 0 $second "${joins[0]}"
-  run 1 $third "${joins[0]}"
-  expect_text "$work/all" 'used or expired'
-  run 0 $third "${joins[1]}"
-  run 0 $third "${joins[1]}"
-  run 0 $first 'sudo vt setup'
-  give $third "$home/token" "$(machine_root $first)/var/lib/vt/server/ca.pem"
-  expect_within 300 lists $third /v1/servers 3 '.member == "voter"'
-
-  # Both agents and the edge were configured with the first server only. After their restart, only the others can have served them.
-  as_root_on $first systemctl stop vt-server
-  expect_within 120 edge_follows_another
-  local n
-  for n in $first $second; do
-    as_root_on "$n" sh -c 'systemctl stop vt-agent && rm /var/lib/vt/agent/plan.json && systemctl start vt-agent'
-    expect_within 300 as_root_on "$n" test -s /var/lib/vt/agent/plan.json
-  done
-  expect_within 300 nodes_online 2 $third
-  expect_exit 0 via_third 'projects create without-first --org main'
-  as_root_on $first systemctl start vt-server
-}
-
-# post_to_third PATH JSON
-post_to_third() {
-  on $laptop curl -sSf --max-time 60 --cacert "$(machine_root $first)/var/lib/vt/server/ca.pem" -H "Origin: https://192.0.2.$third:8440" \
-    -H 'Content-Type: application/json' "https://192.0.2.$third:8440$1" -d "$2"
-}
-
-# At least one of the two servers is a follower.
-step_password() {
-  # Until the first server is back, a pause of either other server loses the quorum.
-  expect_within 300 lists $third /v1/servers 3 '.member == "voter" and .state == "online"'
-  local before
-  before=$(api $third '/v1/audit?action=bootstrap.reset_password' | jq -e '.items | length')
-  run 3 $third 'vt server reset-password you@example.test'
-  run 4 $third 'sudo vt server reset-password typo@example.test'
-  expect_text "$work/all" 'use one of: you@example.test'
-  local n password
-  for n in $second $third; do
-    follow "$n" password
-    password="new password number $n"
-    expect_exit 0 post_to_third /v1/auth/invitations/accept "{\"token\": \"$(sed -n 's/.*invite#//p' "$work/all")\", \"password\": \"$password\"}"
-    expect_exit 0 post_to_third /v1/auth/login "{\"email\": \"you@example.test\", \"password\": \"$password\"}"
-  done
-  expect_within 30 lists $third '/v1/audit?action=bootstrap.reset_password' $((before + 2)) true
-}
-
 finish() {
   local status=$? n file
   if [ $status -ne 0 ]; then
@@ -421,7 +359,7 @@ finish() {
   fi
   [ ! -f "$home/load.pid" ] || { kill "$(cat "$home/load.pid")" && rm "$home/load.pid"; } || true
   if ! keeps_hosts $status; then
-    for n in $third $laptop $second $first; do machine_delete "$n"; done
+    for n in $laptop $second $first; do machine_delete "$n"; done
     for file in "$home"/*.pid; do [ ! -f "$file" ] || kill "$(cat "$file")" || true; done
     hosts_down
     rm -rf --one-file-system "$home"

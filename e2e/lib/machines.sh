@@ -9,6 +9,15 @@ machine_boot_arguments=()
 # Controllers of cgroup v1 in which a machine gets its own cgroup.
 machine_controllers=()
 
+# Selects Debian 13 machines that can run containers after machine_allow_containers. The journeys that use them share one image.
+use_container_machines() {
+  machine_suite=trixie
+  machine_packages+=(keepalived restic)
+  machine_controllers=(blkio cpu cpuacct devices freezer memory pids)
+  # Container runtimes create a keyring. Debian 13's systemd needs the variable on a build machine with cgroup v1.
+  machine_boot_arguments=(--system-call-filter=@keyring SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1)
+}
+
 build_machine_image() {
   local mirror
   mirror=$(debian_source "$machine_suite")
@@ -58,6 +67,20 @@ machine_create() {
 
 machine_root() { echo "$home/machine-$1/root"; }
 
+# machine_allow_containers N: from its next boot on, the machine has what systemd-nspawn withholds: loop devices and writable cgroups.
+machine_allow_containers() {
+  local root
+  root=$(machine_root "$1")
+  cat > "$root/opt/allow-containers" <<'SCRIPT'
+mknod /dev/loop-control c 10 237
+for n in $(seq 0 255); do mknod -m600 /dev/loop$n b 7 $n; done
+for hierarchy in $(findmnt -nl -t cgroup -o TARGET); do mount -o remount,bind,rw $hierarchy; done
+SCRIPT
+  printf '[Unit]\nBefore=vt-agent.service\n[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=/bin/sh -e /opt/allow-containers\n' \
+    > "$root/etc/systemd/system/allow-containers.service"
+  ln -s ../allow-containers.service "$root/etc/systemd/system/multi-user.target.wants/"
+}
+
 machine_boot() {
   local dir=$home/machine-$1
   (
@@ -105,6 +128,12 @@ machine_poweroff() {
   rm "$home/machine-$1/pid"
   local cgroup
   for cgroup in $(machine_cgroups "$1"); do find "$cgroup" -depth -type d -exec rmdir {} + || true; done
+}
+
+# The link goes first, so that no peer sees a connection close. The page cache survives.
+machine_lose_power() {
+  ip -n "$hosts_prefix-sw" link set "p$1" down
+  kill -KILL "$(pgrep -P "$(cat "$home/machine-$1/pid")" -x systemd)"
 }
 
 # The network namespace is replaced too, because a real reboot loses all devices, routes and packet filters.

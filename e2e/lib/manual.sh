@@ -3,7 +3,7 @@
 
 # manual BLOCK: the commands of the code block after <!-- e2e: BLOCK -->, with the test's domain and image.
 manual() {
-  sed -n "/^<!-- e2e: $1 -->/,/^\`\`\`\$/p" docs/getting-started/{install,first-app}.md docs/operations/{upgrades,production}.md |
+  sed -n "/^<!-- e2e: $1 -->/,/^\`\`\`\$/p" docs/getting-started/{install,first-app}.md docs/operations/{upgrades,production,high-availability}.md |
     sed "1,2d; \$d; s/example\.com/example.test/g; s|nginx:[0-9.]*|$image|" | grep . || fail "the manual has no block $1"
 }
 
