@@ -226,9 +226,12 @@ final class Domains {
         all.add(storeSetup);
         all.addAll(iam.features(cluster.store));
         all.add(iam.policyFeature(DeployDomain.policy(cluster.context, apps)));
-        List<NodeWorkloads> workloads =
-                List.of(compute.placement.tenants(), storage.tenants(), storage.diskTenants(), compute.vmTenants());
-        all.addAll(fleet.features(transport::isConnected, workloads, continuousBackup));
+        List<NodeWorkloads> workloads = List.of(compute.placement.tenants(), storage.tenants(), storage.diskTenants(), compute.vmTenants());
+all.addAll(fleet.features(
+                transport::isConnected,
+                workloads,
+                continuousBackup,
+                new SingleNodeWorkloads(cluster.store)));
         all.addAll(apps.features(
                 storage.volumes::processesWithVolumes, compute.instances::useSecrets, compute.usage.loads()));
         all.add(storage.orphans);
