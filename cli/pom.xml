@@ -11,6 +11,14 @@
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>manifest</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>images</artifactId></dependency>
+    <dependency>
+      <groupId>dev.vt</groupId><artifactId>backup</artifactId>
+      <!-- The client needs only a record of the api module, and its archives contain no gRPC. -->
+      <exclusions>
+        <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.google.protobuf</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -11,6 +11,7 @@ import {
   clusterPages,
   createVm,
   inviteUser,
+  openStoreForm,
 } from './steps/cluster';
 import { acceptInvitation, approveCliLogin, firstRun } from './steps/entry';
 import { runFullScreenProgram, runInBrowserCli, useVmConsole } from './steps/terminal';
@@ -103,6 +104,7 @@ async function asOperator() {
     await useVmConsole(operator);
   });
   await step('configuration', operator, () => changeAndRollBackConfiguration(operator));
+  await step('backup store', operator, () => openStoreForm(operator));
   await step('every page', operator, () =>
     inspectAll(operator, 'full', [
       '/',

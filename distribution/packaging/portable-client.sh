@@ -31,7 +31,7 @@ find_java() {
 
 find_java
 # Only the optimizing compiler uses the CPU's AES instructions, and a disk is gigabytes of TLS.
-case " $* " in " vm"*" export "* | " vm"*" --import"* | " vm"*" --iso"*) tier=4 ;; *) tier=1 ;; esac
+case " $* " in " vm"*" export "* | " vm"*" --import"* | " vm"*" --iso"* | " backup"*" extract "*) tier=4 ;; *) tier=1 ;; esac
 set -f
 # shellcheck disable=SC2086 # VT_JAVA_OPTIONS is a list of words
 exec "$java" -XX:+UseSerialGC -XX:TieredStopAtLevel="$tier" -Xms16m -Xmx256m --enable-native-access=ALL-UNNAMED -Xlog:disable -Xlog:all=warning,cds*=off:stderr \

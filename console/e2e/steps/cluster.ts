@@ -109,3 +109,11 @@ export async function allowShellForDevelopers(page: Page, org: string) {
   await page.getByRole('dialog').getByRole('button', { name: 'Allow for developers' }).click();
   await page.getByRole('button', { name: 'Deny to developers' }).waitFor();
 }
+
+/** Follows the overview's warning about backups to the form that adds a store. */
+export async function openStoreForm(page: Page) {
+  await page.goto('/');
+  await page.getByRole('link', { name: 'Set up a store' }).click();
+  await page.getByRole('button', { name: 'Set up store' }).click();
+  await page.getByRole('dialog').getByLabel('Secret access key').waitFor();
+}

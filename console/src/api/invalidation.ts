@@ -19,6 +19,7 @@ const DEPENDENCIES: Record<string, string[] | undefined> = {
   metrics: [],
   validate: [],
   capabilities: ['node', 'config'],
+  'backup-store': ['config'],
   version: [],
   // A reviewer signs the report that they read, so it must not change on the screen.
   'access-report': [],

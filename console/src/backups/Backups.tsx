@@ -3,6 +3,8 @@ import { orgHref, send, useList, useOrg, useSession, type Membership, type Schem
 import { clusterHref } from '../cluster/hrefs';
 import { Action, capitalize, Empty, Page, Status, Table, Time } from '../ui';
 import { describeRetention, describeSchedule, policyFields, policyFlags, policyPatch } from './policy';
+import { SetUpStore } from './SetUpStore';
+import { StoreRisk } from './StoreRisk';
 
 type Row = Schema<'BackupStatus'>;
 
@@ -16,8 +18,9 @@ export default function Backups() {
     <Page
       title="Backups"
       description="The volumes and sites of this org and, for operators, all VMs."
-      actions={caller.operator && <Link href="/cluster/vm-backups">All VM backups</Link>}
+      actions={caller.operator && <><Link href="/cluster/vm-backups">All VM backups</Link><SetUpStore /></>}
     >
+<StoreRisk />
       <Table
         label="Backups"
         rows={useList('/v1/backup-status', {}, { query: { org_id: org.org_id } })}

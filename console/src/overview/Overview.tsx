@@ -1,6 +1,7 @@
 import { Link } from 'wouter-preact';
 import { hasGrantIn, hasOnlyParts, orgHref, useList, useOrg, useSession } from '../api';
 import { ENV_COLUMNS, useEnvRows, type EnvRow } from '../apps/envRows';
+import { StoreRisk } from '../backups/StoreRisk';
 import { siteHref } from '../sites/names';
 import { Button, Empty, Page, Section, Status, Table, Time } from '../ui';
 import { ClusterSummary } from './ClusterSummary';
@@ -18,6 +19,7 @@ export function Overview() {
       actions={<Button href={org ? orgHref(org, '/running') : '/running'}>Running operations</Button>}
     >
       <Problems />
+      <StoreRisk withLink />
       {hasGrantIn(org, 'sites') && <GrantedSites />}
       {(!hasOnlyParts(org) || hasGrantIn(org, 'apps')) && (
         <Section title="Apps" actions={org && !firstVisit && <Link href={orgHref(org, '/apps')}>All apps</Link>}>

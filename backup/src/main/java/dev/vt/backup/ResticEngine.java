@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  * of one file. Stock restic and the repository password are enough to read a backup.
  */
 public final class ResticEngine implements BackupEngine {
-    private static final String VOLUME_FILE = "volume.raw";
+    public static final String VOLUME_FILE = "volume.raw";
+public static final String VM_FILE = "disks.vtvm";
+public static final String SITE_FILE = "site.tar";
+
     private static final int BUFFER = 1 << 20;
     /**
      * How long a command that transfers no volume data may wait for the store. Without a limit, restic retries an
@@ -234,7 +237,7 @@ public final class ResticEngine implements BackupEngine {
         }
         try (ResticSession session =
                 ResticSession.open(binary, commandTimeout, keyDirectory, repository, cancellation)) {
-            retryWhileLocked(session, cancellation, () -> dump(session, snapshotId(session, tag), bytes));
+            retryWhileLocked(session, cancellation, () -> dump(session, snapshotId(session, tag), file, bytes));
         }
     }
 
@@ -243,7 +246,7 @@ public final class ResticEngine implements BackupEngine {
         try (ResticSession session =
                 ResticSession.open(binary, commandTimeout, keyDirectory, repository, cancellation)) {
             session.ignoreLocks();
-            dump(session, snapshotId(session, tag), bytes);
+            dump(session, snapshotId(session, tag), file, bytes);
         }
     }
 
@@ -287,7 +290,14 @@ public final class ResticEngine implements BackupEngine {
         }
     }
 
-    private void dump(ResticSession session, String snapshotId, OutputStream bytes) {
+    /** Reads a backup on any operating system, and writes nothing to the store. */
+public static void readOnClient(Path restic, Repository repository, String tag, String file, OutputStream bytes, Cancellation cancellation) throws IOException {
+try (ResticSession session = ResticSession.openOnClient(restic.toString(), COMMAND_TIMEOUT, repository, cancellation)) {
+dump(session, snapshotId(session, tag), file, bytes);
+}
+}
+
+private static void dump(ResticSession session, String snapshotId, String file, OutputStream bytes) {
         try (ResticProcess restic = session.start(List.of("dump", snapshotId, "/" + file))) {
             byte[] buffer = new byte[BUFFER];
             while (true) {

@@ -41,6 +41,7 @@ final class ResticSession implements AutoCloseable {
     private final String binary;
     private final Duration commandTimeout;
     private final Path directory;
+private final boolean onClient;
     private final Cancellation cancellation;
     private final Map<String, String> environment = new TreeMap<>();
     private final List<String> options = new ArrayList<>(List.of("--no-cache"));
@@ -64,7 +65,8 @@ final class ResticSession implements AutoCloseable {
         }
     }
 
-    private ResticSession(String binary, Duration commandTimeout, Path directory, Cancellation cancellation) {
+    private ResticSession(String binary, Duration commandTimeout, Path directory, boolean onClient, Cancellation cancellation) {
+this.onClient = onClient;
         this.binary = binary;
         this.commandTimeout = commandTimeout;
         this.directory = directory;
@@ -90,28 +92,31 @@ final class ResticSession implements AutoCloseable {
                     keyDirectory,
                     PREFIX,
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            ResticSession session = new ResticSession(binary, commandTimeout, directory, cancellation);
-            try {
-                session.configure(repository);
-                return session;
-            } catch (IOException | RuntimeException e) {
-                session.close();
-                throw e;
-            }
+            return new ResticSession(binary, commandTimeout, directory, false, cancellation).configured(repository);
         } catch (IOException e) {
             throw new BackupException(Problem.KEY_UNAVAILABLE, "could not write the repository key to the tmpfs", e);
         }
     }
+
+/** Opens a session for reading on a machine that may have neither a tmpfs nor setpriv. The key is in restic's environment. */
+static ResticSession openOnClient(String binary, Duration commandTimeout, Repository repository, Cancellation cancellation) throws IOException {
+ResticSession session = new ResticSession(binary, commandTimeout, Files.createTempDirectory(PREFIX), true, cancellation);
+session.ignoreLocks();
+return session.configured(repository);
+}
+
+private ResticSession configured(Repository repository) throws IOException {
+try { configure(repository); return this; } catch (IOException | RuntimeException e) { close(); throw e; }
+}
 
     private void configure(Repository repository) throws IOException {
         // On NixOS, nice and restic are only in the directories of the service's own PATH.
         String inherited = System.getenv("PATH") instanceof String path && !path.isEmpty() ? ":" + path : "";
         environment.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" + inherited);
         environment.put("LC_ALL", "C");
-        environment.put(
-                "RESTIC_PASSWORD_FILE",
-                secretFile("password", repository.password()).toString());
-        BackupStore store = repository.store();
+        if (onClient) { environment.put("RESTIC_PASSWORD", new String(repository.password(), StandardCharsets.US_ASCII)); } else {
+environment.put("RESTIC_PASSWORD_FILE", secretFile("password", repository.password()).toString()); }
+BackupStore store = repository.store();
         switch (store.kind()) {
             case "dir" ->
                 environment.put(
@@ -192,7 +197,7 @@ final class ResticSession implements AutoCloseable {
     }
 
     ResticProcess start(List<String> arguments) {
-        List<String> command = new ArrayList<>(List.of("setpriv", "--pdeathsig", "KILL", "nice", "-n", "10", binary));
+        List<String> command = new ArrayList<>(onClient ? List.of(binary) : List.of("setpriv", "--pdeathsig", "KILL", "nice", "-n", "10", binary));
         command.addAll(options);
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);

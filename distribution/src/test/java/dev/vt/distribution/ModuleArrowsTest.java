@@ -66,7 +66,7 @@ class ModuleArrowsTest {
                             "overlay",
                             "backup",
                             "telemetry")),
-            Map.entry("cli", Set.of("kernel", "manifest", "images")),
+            Map.entry("cli", Set.of("kernel", "manifest", "images", "backup")),
             Map.entry("simulation", Set.of("kernel")));
 
     @Test

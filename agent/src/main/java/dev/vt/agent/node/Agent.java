@@ -274,7 +274,7 @@ public final class Agent implements AutoCloseable {
         VmDisks disks = new VmDisks(pools, tools, scratch);
         DiskArchive archive = new DiskArchive(
                 parts.backups()
-                        .orElseGet(() -> new ResticEngine(options.runDir().resolve("secrets"), "disks.vtvm")),
+                        .orElseGet(() -> new ResticEngine(options.runDir().resolve("secrets"), ResticEngine.VM_FILE)),
                 servers);
         this.vms = new Vms(node, disks, transfers, archive, options.objects(), outbox, supervisor);
         this.leases = new LeaseRenewer(identity.nodeId(), lease, servers::planes, vms::lowestEpochs);

@@ -1,5 +1,6 @@
 package dev.vt.agent.vmbackup;
 
+import dev.vt.backup.format.DiskDecoder;
 import dev.vt.agent.diskjob.JobResult;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;

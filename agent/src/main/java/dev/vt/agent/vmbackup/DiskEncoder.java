@@ -1,5 +1,6 @@
 package dev.vt.agent.vmbackup;
 
+import dev.vt.backup.format.Frames;
 import dev.vt.os.DiskFile;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package dev.vt.backup.recovery;
 
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
@@ -42,7 +43,7 @@ public record RecoveryFile(String format, String clusterId, String keyId, String
     /** Drops the parser's error, because that quotes its input. */
     private static Optional<RecoveryFile> parse(byte[] content) {
         try {
-            JsonNode json = Json.parse(content);
+            JsonNode json = Json.parse(decode(content));
             boolean complete = json.path("format").asText().equals(FORMAT)
                     && Stream.of("/cluster_id", "/key_id")
                             .allMatch(id -> json.at(id).asText().matches("[a-z]+_[0-9a-z]+"))
@@ -61,6 +62,13 @@ public record RecoveryFile(String format, String clusterId, String keyId, String
             return Optional.empty();
         }
     }
+
+/** Accepts what editors, PowerShell and password managers do to text: byte order marks, UTF-16, no-break spaces and typographic quotes. */
+private static String decode(byte[] content) {
+boolean utf16 = content.length > 0 && Byte.toUnsignedInt(content[0]) >= 0xfe;
+String text = new String(content, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\ufeff", "").replace('\u00a0', ' ');
+return text.contains("\"") ? text : text.replace('“', '"').replace('”', '"');
+}
 
     public String text() {
         return Json.toTree(this).toPrettyString() + "\n";

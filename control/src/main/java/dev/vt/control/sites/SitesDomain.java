@@ -1,5 +1,6 @@
 package dev.vt.control.sites;
 
+import dev.vt.backup.recovery.Catalog;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.backup.ServerFiles;
@@ -207,4 +208,6 @@ public final class SitesDomain {
                         .map(state -> ServerMetrics.Reading.of(counts.getOrDefault(state, 0L), JsonColumns.text(state)))
                         .toList());
     }
+
+public List<Catalog.Subject> backupCatalog() { return repositories.catalog(); }
 }

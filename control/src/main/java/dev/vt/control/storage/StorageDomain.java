@@ -1,5 +1,7 @@
 package dev.vt.control.storage;
 
+import dev.vt.backup.recovery.Catalog;
+import java.util.stream.Stream;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
@@ -238,4 +240,6 @@ public final class StorageDomain {
                 new JobGauges(cluster.metrics, context.state()),
                 new PoolGauges(cluster.metrics, pools));
     }
+
+public List<Catalog.Subject> backupCatalog() { return Stream.concat(jobs.catalog().stream(), vmBackups.catalog().stream()).toList(); }
 }

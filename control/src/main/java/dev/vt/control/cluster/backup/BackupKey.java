@@ -1,5 +1,9 @@
 package dev.vt.control.cluster.backup;
 
+import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
+import dev.vt.control.crypto.masterkey.SealBrokenException;
+import java.security.GeneralSecurityException;
+import dev.vt.backup.format.BackupFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
@@ -12,18 +16,10 @@ import java.util.Optional;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
-/** The key that protects a backup file: the master key, the key of a resource, or a passphrase. */
-public sealed interface BackupKey {
+/** The key that protects a backup file: the master key or a passphrase. */
+public sealed interface BackupKey extends BackupFile.Key {
     /** The server's master key. */
     record Master(KeyWrapper keys) implements BackupKey {}
-
-    /** A key of {@link Sealing#KEY_BYTES} that belongs to a resource, so that its files outlive a rotation of the master key. */
-    record Raw(byte[] secret) implements BackupKey {
-        @Override
-        public String toString() {
-            return "Raw[redacted]";
-        }
-    }
 
     /**
      * A passphrase.
@@ -55,17 +51,14 @@ public sealed interface BackupKey {
         }
     }
 
-    /** Wraps the file's own key, for storage in the header. */
-    default ObjectNode wrap(byte[] fileKey, String backupId, SecureRandom random) {
-        byte[] context = Sealing.context("vt-backup-key", backupId);
+    @Override default ObjectNode wrap(byte[] fileKey, String backupId, SecureRandom random) {
+        byte[] context = BackupFile.Key.context(backupId);
         ObjectNode out = Json.object();
         switch (this) {
             case Master(KeyWrapper keys) ->
                 out.put("kind", "master_key")
                         .put("master_key_id", keys.primaryKeyId())
                         .put("wrapped", base64(keys.wrap(fileKey, context)));
-            case Raw(byte[] secret) ->
-                out.put("kind", "resource_key").put("wrapped", base64(Sealing.seal(secret, fileKey, context)));
             case Passphrase passphrase -> {
                 byte[] salt = new byte[16];
                 random.nextBytes(salt);
@@ -79,18 +72,17 @@ public sealed interface BackupKey {
         return out;
     }
 
-    /** Unwraps the file's own key. Returns empty if the file uses the other kind of key. */
-    default Optional<byte[]> unwrap(JsonNode key, String backupId) {
-        byte[] context = Sealing.context("vt-backup-key", backupId);
+    @Override default Optional<byte[]> unwrap(JsonNode key, String backupId) throws GeneralSecurityException {
+try { return open(key, backupId); } catch (SealBrokenException | MasterKeyUnavailableException e) { throw new GeneralSecurityException(e.getMessage(), e); }
+}
+
+private Optional<byte[]> open(JsonNode key, String backupId) {
+        byte[] context = BackupFile.Key.context(backupId);
         byte[] wrapped = bytes(key, "wrapped");
         return switch (this) {
             case Master(KeyWrapper keys) ->
                 key.path("kind").asText().equals("master_key")
                         ? Optional.of(keys.unwrap(key.path("master_key_id").asText(), wrapped, context))
-                        : Optional.empty();
-            case Raw(byte[] secret) ->
-                key.path("kind").asText().equals("resource_key")
-                        ? Optional.of(Sealing.open(secret, wrapped, context, "the backup's key"))
                         : Optional.empty();
             case Passphrase passphrase -> {
                 if (!key.path("kind").asText().equals("passphrase")) {

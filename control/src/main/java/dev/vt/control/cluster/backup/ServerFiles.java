@@ -1,5 +1,6 @@
 package dev.vt.control.cluster.backup;
 
+import dev.vt.backup.format.BackupFormatException;
 import dev.vt.images.DurableFiles;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

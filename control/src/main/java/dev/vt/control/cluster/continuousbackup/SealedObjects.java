@@ -1,7 +1,7 @@
 package dev.vt.control.cluster.continuousbackup;
 
+import dev.vt.backup.format.BackupFile;
 import dev.vt.backup.objectstore.ObjectStore;
-import dev.vt.control.cluster.backup.BackupFile;
 import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.images.registry.BlobRef;

@@ -1,7 +1,7 @@
 package dev.vt.control.cluster.continuousbackup;
 
+import dev.vt.backup.format.BackupFormatException;
 import dev.vt.backup.objectstore.ObjectStore;
-import dev.vt.control.cluster.backup.BackupFormatException;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.store.LogArchive;

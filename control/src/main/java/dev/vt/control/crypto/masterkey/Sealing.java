@@ -1,5 +1,6 @@
 package dev.vt.control.crypto.masterkey;
 
+import dev.vt.backup.format.FileCipher;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.subtle.AesGcmJce;
 import java.io.ByteArrayOutputStream;
@@ -48,12 +49,6 @@ public final class Sealing {
      * Encodes fields as associated data. Each is prefixed with its length, so that different lists never encode alike.
      */
     public static byte[] context(String... fields) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (String field : fields) {
-            byte[] bytes = field.getBytes(StandardCharsets.UTF_8);
-            out.writeBytes(ByteBuffer.allocate(4).putInt(bytes.length).array());
-            out.writeBytes(bytes);
-        }
-        return out.toByteArray();
+        return FileCipher.context(fields);
     }
 }

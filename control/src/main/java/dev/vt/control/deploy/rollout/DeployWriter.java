@@ -1,5 +1,6 @@
 package dev.vt.control.deploy.rollout;
 
+import dev.vt.control.storage.volume.VolumeAction;
 import dev.vt.control.apps.desired.DesiredRelease;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
@@ -186,7 +187,8 @@ final class DeployWriter {
         if (!rollback) {
             regions.requireVolumesInPlace(env.id(), running);
         }
-        return plan.withWarnings(regions.warnings(env.id(), running))
+        boolean expectsBackups = plan.volumes().stream().anyMatch(action -> action instanceof VolumeAction.Create created && created.backupEnabled());
+return plan.withWarnings(regions.warnings(env.id(), running)).withWarnings(expectsBackups ? volumes.backupWarning().stream().toList() : List.of())
                 .withWarnings(deploys.renameWarnings(env, manifest));
     }
 

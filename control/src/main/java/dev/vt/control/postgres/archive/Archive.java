@@ -1,10 +1,11 @@
 package dev.vt.control.postgres.archive;
 
+import dev.vt.backup.format.DatabaseLayout;
+import dev.vt.backup.format.BackupFormatException;
+import dev.vt.backup.format.BackupFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vt.backup.objectstore.ObjectStore;
-import dev.vt.control.cluster.backup.BackupFile;
-import dev.vt.control.cluster.backup.BackupFormatException;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseKey;
@@ -78,7 +79,7 @@ public final class Archive implements AutoCloseable {
     /** Writes the stored segments in a range, each after a line with its name. PostgreSQL detects a gap. */
     public void readSegments(String first, String last, OutputStream out) throws IOException {
         for (String object : list("wal/")) {
-            String name = object.substring(object.lastIndexOf('/') + 1).toUpperCase(Locale.ROOT);
+            String name = DatabaseLayout.segmentName(object);
             if (name.length() == first.length() && name.compareTo(first) >= 0 && name.compareTo(last) <= 0) {
                 out.write((name + "\n").getBytes(UTF_8));
                 get(object, out);
@@ -111,11 +112,11 @@ public final class Archive implements AutoCloseable {
     }
 
     private String segment(String name) {
-        return root + "wal/" + name.toLowerCase(Locale.ROOT);
+        return DatabaseLayout.segment(root, name);
     }
 
     private String part(String id, int number) {
-        return root + "base/" + id + "/" + number;
+        return DatabaseLayout.part(root, id, number);
     }
 
     private void put(String object, BackupFile.Content content) throws IOException {

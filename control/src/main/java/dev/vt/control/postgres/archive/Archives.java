@@ -1,5 +1,6 @@
 package dev.vt.control.postgres.archive;
 
+import dev.vt.backup.format.DatabaseLayout;
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.api.node.BackupStore;
@@ -38,7 +39,7 @@ public record Archives(BackupStores stores, Databases databases, Path directory,
         DatabaseKey key = databases.key(database.id());
         Files.createDirectories(directory);
         return new Archive(
-                ObjectStore.of(store, context.clock()), "postgres/" + database.id() + "/", key, directory, context);
+                ObjectStore.of(store, context.clock()), DatabaseLayout.root(database.id()), key, directory, context);
     }
 
     /** Deletes the files that a crash has left. Call it before any archive is open. */

@@ -1,5 +1,7 @@
 package dev.vt.control.postgres.database;
 
+import dev.vt.backup.format.FileCipher;
+import dev.vt.backup.format.ResourceKey;
 import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.crypto.masterkey.Sealing;
 import java.security.GeneralSecurityException;
@@ -24,25 +26,12 @@ public record DatabaseKey(byte[] secret) {
 
     /** Returns hexadecimal digits, which need no quoting in SQL or in a URL. */
     public String password(String role) {
-        return HexFormat.of().formatHex(derive("password", role), 0, 20);
+        return HexFormat.of().formatHex(FileCipher.derive(secret, "password", role), 0, 20);
     }
 
-    /** Each object has its own key, so the store cannot pass one off as another. */
-    public BackupKey forObject(String name) {
-        return new BackupKey.Raw(derive("object", name));
-    }
+    public ResourceKey forObject(String name) { return new ResourceKey(secret, name); }
 
-    private byte[] derive(String purpose, String name) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-            return mac.doFinal(Sealing.context(purpose, name));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has HmacSHA256", e);
-        }
-    }
-
-    @Override
+@Override
     public String toString() {
         return "DatabaseKey[redacted]";
     }

@@ -1,5 +1,9 @@
 package dev.vt.control.postgres.database;
 
+import dev.vt.backup.recovery.Catalog;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.stream.Stream;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.crypto.masterkey.RecordVault;
 import dev.vt.control.framework.http.Call;
@@ -167,4 +171,15 @@ public final class Databases extends ResourceQueries<Database> {
         List.of("/key", "/scrub", "/import").forEach(suffix -> vault.delete(draft, id + suffix));
         draft.side(new SideOperation.Delete(OBSERVATION, id));
     }
+
+/** Returns the databases that have a base backup. */
+public List<Catalog.Subject> catalog() {
+return Stream.concat(live().stream(), deletedWithBackups().stream()).filter(database -> !database.baseBackups().isEmpty()).flatMap(database -> catalogEntry(database).stream()).toList();
+}
+
+private Optional<Catalog.Subject> catalogEntry(Database database) {
+String store = Objects.requireNonNull(database.backups()).store();
+List<Catalog.Backup> listed = database.baseBackups().stream().map(base -> Catalog.Backup.of(base.id(), base.consistentAt(), store, new Catalog.Base(base.parts(), base.firstSegment()))).toList();
+return vault.open(database.id() + "/key", DatabaseKey.class).map(key -> new Catalog.Subject(Catalog.Kind.DATABASE, database.id(), database.row().orgId(), database.name(), HexFormat.of().formatHex(key.secret()), null, listed));
+}
 }

@@ -1,11 +1,11 @@
 package dev.vt.control.server.recovery;
 
+import dev.vt.backup.format.BackupFormatException;
+import dev.vt.backup.format.BackupFile;
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.backup.recovery.ClusterAccess;
 import dev.vt.backup.recovery.RecoveryFile;
-import dev.vt.control.cluster.backup.BackupFile;
-import dev.vt.control.cluster.backup.BackupFormatException;
 import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.cluster.backup.ServerFiles;
 import dev.vt.control.cluster.backupstore.Rehearsal;

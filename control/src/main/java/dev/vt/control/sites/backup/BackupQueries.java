@@ -63,4 +63,6 @@ final class BackupQueries extends ResourceQueries<SiteBackup> {
         return select(
                 "status = 'failed' AND id IN (SELECT max(id) FROM site_backups WHERE status IN ('completed', 'failed') GROUP BY site_env_id)");
     }
+
+List<SiteBackup> completed() { return select("status = 'completed' AND deleted_at IS NULL"); }
 }

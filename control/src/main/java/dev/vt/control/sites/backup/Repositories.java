@@ -1,5 +1,8 @@
 package dev.vt.control.sites.backup;
 
+import dev.vt.backup.recovery.Catalog;
+import java.util.Locale;
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -49,7 +52,6 @@ public final class Repositories {
 
     private static final Logger log = LoggerFactory.getLogger(Repositories.class);
     private static final String LOCAL_PREFIX = "server:";
-    private static final String FILE = "site.tar";
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long POLL_MILLIS = 200;
 
@@ -178,7 +180,7 @@ public final class Repositories {
         FutureTask<T> task = new FutureTask<>(() -> {
             Path keys = Files.createTempDirectory(MEMORY, keyDirectoryPrefix);
             try {
-                return operation.run(new ResticEngine(keys, FILE), repository, cancellation);
+                return operation.run(new ResticEngine(keys, ResticEngine.SITE_FILE), repository, cancellation);
             } finally {
                 repository.wipe();
                 DurableFiles.deleteTree(keys);
@@ -217,7 +219,7 @@ public final class Repositories {
                         null)));
         return new Repository(
                 store(requireNonNull(backup.store())),
-                "sites/" + backup.orgId() + "/" + backup.siteId() + requireNonNullElse(key.suffix(), ""),
+                path(backup, key),
                 key.password().getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -280,4 +282,20 @@ public final class Repositories {
     private static String vaultKey(String siteId) {
         return siteId + "/backups";
     }
+
+private static String path(SiteBackup backup, Key key) { return "sites/" + backup.orgId() + "/" + backup.siteId() + requireNonNullElse(key.suffix(), ""); }
+
+/** Returns the environments that have a restorable backup in a store. */
+public List<Catalog.Subject> catalog() {
+return new BackupQueries(state).completed().stream().filter(backup -> backup.store() != null && !isLocal(backup.store())).collect(Collectors.groupingBy(SiteBackup::siteEnvId)).values().stream().flatMap(backups -> catalogEntry(backups).stream()).toList();
+}
+
+private Optional<Catalog.Subject> catalogEntry(List<SiteBackup> backups) {
+SiteBackup newest = backups.getLast();
+return vault.open(vaultKey(newest.siteId()), Key.class).map(key -> new Catalog.Subject(Catalog.Kind.SITE, newest.siteEnvId(), newest.orgId(), newest.target(), key.password(), null, backups.stream().map(backup -> catalogEntry(backup, key)).toList()));
+}
+
+private static Catalog.Backup catalogEntry(SiteBackup backup, Key key) {
+return new Catalog.Backup(backup.id(), requireNonNullElse(backup.takenAt(), backup.row().createdAt()).toString(), requireNonNull(backup.store()), new Catalog.Snapshot(path(backup, key), backup.tag(backup.attempt()), backup.sha256(), Map.of()), null, backup.scope() == BackupScope.FULL ? null : backup.scope().name().toLowerCase(Locale.ROOT));
+}
 }

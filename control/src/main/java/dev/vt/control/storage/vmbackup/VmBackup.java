@@ -1,5 +1,8 @@
 package dev.vt.control.storage.vmbackup;
 
+import dev.vt.backup.recovery.Catalog;
+import java.util.Map;
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.vt.control.compute.vm.state.RestorePoint;
 import dev.vt.control.framework.json.Schema.Doc;
@@ -151,4 +154,9 @@ record VmBackup(
                 success == null ? null : success.storedBytes(),
                 success == null ? null : success.pauseMs());
     }
+
+Catalog.Backup catalogEntry() {
+Map<String, String> diskNames = created.disks().stream().collect(Collectors.toMap(RestorePoint.SavedDisk::diskId, RestorePoint.SavedDisk::name));
+return Catalog.Backup.of(id(), dataTime(), created.store(), new Catalog.Snapshot(created.repository(), id(), Objects.requireNonNull(success).sha256(), diskNames));
+}
 }

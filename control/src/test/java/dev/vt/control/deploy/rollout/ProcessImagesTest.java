@@ -119,8 +119,6 @@ class ProcessImagesTest {
                 + "mounts = [{ volume = \"data\", path = \"/data\" }]\n[[volumes]]\nname = \"data\"\nsize = \"1Gi\"\n";
 
         assertThat(plan(shop.released("one", mounted)).path("warnings"))
-                .singleElement()
-                .asString()
-                .contains("the image of db stores data in /logs");
+                .satisfiesExactly(first -> assertThat(first.asText()).contains("the image of db stores data in /logs"), second -> assertThat(second.asText()).contains("the cluster has no backup store"));
     }
 }

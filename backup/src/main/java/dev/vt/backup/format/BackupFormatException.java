@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.backup;
+package dev.vt.backup.format;
 
 /** Thrown when a file is not a complete backup, or cannot be decrypted with the given key. */
 public final class BackupFormatException extends RuntimeException {

@@ -1,4 +1,4 @@
-package dev.vt.agent.vmbackup;
+package dev.vt.backup.format;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,12 +10,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a backup stream to disk files, and syncs each. It checks every offset and length. Used by one thread. */
-final class DiskDecoder extends OutputStream {
+public final class DiskDecoder extends OutputStream {
     private static final long MAX_DISK_BYTES = 64L << 40;
 
     /** Provides the file for each disk of the stream. */
     @FunctionalInterface
-    interface Targets {
+    public interface Targets {
         /** Returns a zeroed file of this size, or empty to skip the disk. */
         Optional<Path> create(String name, long sizeBytes);
     }
@@ -31,16 +31,16 @@ final class DiskDecoder extends OutputStream {
     private boolean started;
     private boolean complete;
 
-    DiskDecoder(Targets targets) {
+    public DiskDecoder(Targets targets) {
         this.targets = targets;
     }
 
-    long length() {
+    public long length() {
         return length;
     }
 
     /** Whether the last frame has been written. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return complete;
     }
 
@@ -71,7 +71,7 @@ final class DiskDecoder extends OutputStream {
 
     private void apply(byte kind, long value, int payloadLength) throws IOException {
         if (!started) {
-            require(kind == Frames.FORMAT && value == Frames.VERSION, "a format that this agent does not know");
+            require(kind == Frames.FORMAT && value == Frames.VERSION, "a format that this version does not know");
             started = true;
             return;
         }

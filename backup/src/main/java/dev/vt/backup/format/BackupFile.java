@@ -1,10 +1,9 @@
-package dev.vt.control.cluster.backup;
+package dev.vt.backup.format;
 
+import java.security.GeneralSecurityException;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
-import dev.vt.control.crypto.masterkey.SealBrokenException;
-import dev.vt.control.crypto.masterkey.Sealing;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Json;
 import java.io.BufferedInputStream;
@@ -50,14 +49,25 @@ public final class BackupFile {
         void writeTo(OutputStream out) throws IOException;
     }
 
+/** Protects the key of a file. */
+public interface Key {
+/** Wraps the file's own key, for storage in the header. */
+ObjectNode wrap(byte[] fileKey, String backupId, SecureRandom random);
+
+/** Unwraps the file's own key. Returns empty if the file uses another kind of key. */
+Optional<byte[]> unwrap(JsonNode key, String backupId) throws GeneralSecurityException;
+
+static byte[] context(String backupId) { return FileCipher.context("vt-backup-key", backupId); }
+}
+
     /** Atomically creates a backup file that only its owner can read. */
-    public static void create(Path file, BackupKey key, IdSource ids, Instant now, SecureRandom random, Content content)
+    public static void create(Path file, Key key, IdSource ids, Instant now, SecureRandom random, Content content)
             throws IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(part);
         Files.createFile(part, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         String id = ids.next("bak");
-        byte[] fileKey = new byte[Sealing.KEY_BYTES];
+        byte[] fileKey = new byte[FileCipher.KEY_BYTES];
         random.nextBytes(fileKey);
         ObjectNode header = Json.object().put("format", FORMAT).put("id", id).put("created_at", now.toString());
         header.set("key", key.wrap(fileKey, id, random));
@@ -81,7 +91,7 @@ public final class BackupFile {
      *
      * @throws BackupFormatException if the file is not a backup, or the key is wrong
      */
-    public static InputStream open(Path file, BackupKey key) throws IOException {
+    public static InputStream open(Path file, Key key) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
         try {
             int length = in.readInt();
@@ -100,7 +110,7 @@ public final class BackupFile {
         } catch (IllegalArgumentException | EOFException e) {
             in.close();
             throw new BackupFormatException(file + " is not a backup", e);
-        } catch (SealBrokenException | MasterKeyUnavailableException e) {
+        } catch (GeneralSecurityException e) {
             in.close();
             throw new BackupFormatException("the backup cannot be decrypted with this key", e);
         } catch (RuntimeException | IOException e) {
@@ -110,7 +120,7 @@ public final class BackupFile {
     }
 
     private static byte[] context(String id, int number, boolean last) {
-        return Sealing.context("vt-backup-chunk", id, Integer.toString(number), last ? "last" : "more");
+        return FileCipher.context("vt-backup-chunk", id, Integer.toString(number), last ? "last" : "more");
     }
 
     /** Encrypts the stream in chunks. */
@@ -151,7 +161,7 @@ public final class BackupFile {
         }
 
         private void seal(boolean last) throws IOException {
-            byte[] sealed = Sealing.seal(key, Arrays.copyOf(chunk, used), context(id, number, last));
+            byte[] sealed = FileCipher.seal(key, Arrays.copyOf(chunk, used), context(id, number, last));
             out.writeInt(sealed.length);
             out.write(sealed);
             number++;
@@ -222,8 +232,8 @@ public final class BackupFile {
                     in.reset();
                 }
                 try {
-                    chunk = Sealing.open(key, sealed, context(id, number, ends), "chunk " + number);
-                } catch (SealBrokenException e) {
+                    chunk = FileCipher.open(key, sealed, context(id, number, ends));
+                } catch (GeneralSecurityException e) {
                     throw new BackupFormatException(
                             "chunk " + number + " of the backup is corrupt, or the backup is truncated", e);
                 }
