@@ -18,9 +18,16 @@ export default function Backups() {
     <Page
       title="Backups"
       description="The volumes and sites of this org and, for operators, all VMs."
-      actions={caller.operator && <><Link href="/cluster/vm-backups">All VM backups</Link><SetUpStore /></>}
+      actions={
+        caller.operator && (
+          <>
+            <Link href="/cluster/vm-backups">All VM backups</Link>
+            <SetUpStore />
+          </>
+        )
+      }
     >
-<StoreRisk />
+      <StoreRisk />
       <Table
         label="Backups"
         rows={useList('/v1/backup-status', {}, { query: { org_id: org.org_id } })}

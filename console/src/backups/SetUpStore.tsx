@@ -19,11 +19,15 @@ export function SetUpStore() {
         ca_pem !== '' && ['--store-ca-file', 'FILE'],
       ]}
       run={(values, key) => send('post', PATH, {}, { body: storeRequest(values), key })}
-      onDone={({ secret }) => { if (secret) save(secret); }}
+      onDone={({ secret }) => {
+        if (secret) save(secret);
+      }}
       result={({ secret }) =>
         secret ? (
           <>
-            <Notice tone="warn">Keep the recovery file secret, and away from the cluster: it decrypts every backup.</Notice>
+            <Notice tone="warn">
+              Keep the recovery file secret, and away from the cluster: it decrypts every backup.
+            </Notice>
             <Button onClick={() => save(secret)}>Download again</Button>
           </>
         ) : (

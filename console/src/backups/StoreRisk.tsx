@@ -10,7 +10,9 @@ export function StoreRisk({ withLink }: { withLink?: boolean }) {
   return (
     <Notice tone="warn">
       {capitalize(risk.message)}.{' '}
-      {withLink && risk.code !== 'rehearsal' && (org ? <Link href={orgHref(org, '/backups')}>Set up a store</Link> : <code>{risk.fix}</code>)}
+      {withLink &&
+        risk.code !== 'rehearsal' &&
+        (org ? <Link href={orgHref(org, '/backups')}>Set up a store</Link> : <code>{risk.fix}</code>)}
     </Notice>
   );
 }

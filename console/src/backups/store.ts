@@ -11,6 +11,8 @@ export const STORE_FIELDS = {
 
 /** Omits empty fields, so that the server retains what it has for the location. */
 export function storeRequest({ revoke_earlier, ...texts }: Values<typeof STORE_FIELDS>) {
-  const filled = Object.entries(texts).map(([name, text]) => [name, text.trim()] as const).filter(([, text]) => text);
+  const filled = Object.entries(texts)
+    .map(([name, text]) => [name, text.trim()] as const)
+    .filter(([, text]) => text);
   return { ...Object.fromEntries(filled), revoke_earlier };
 }

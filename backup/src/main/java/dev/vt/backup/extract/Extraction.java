@@ -83,7 +83,7 @@ read(source, ResticEngine.VM_FILE, disks);
 if (!disks.isComplete()) { throw new IOException("the backup is truncated"); }
 }
 String image = source.subject().baseImage();
-return image == null ? List.of() : List.of("root.raw is not bootable: it is an ext4 layer with only the VM's changes to the image " + image);
+return image == null ? List.of() : List.of("root.raw is not bootable: it is an ext4 layer whose directory upper has only the changes to the image " + image);
 }
 
 /** A name in the stream never becomes a path. */

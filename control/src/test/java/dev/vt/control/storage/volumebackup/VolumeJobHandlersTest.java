@@ -688,7 +688,7 @@ assertThat(subject.backups().getFirst().snapshot()).isEqualTo(new Catalog.Snapsh
 });
 
 shop.client().delete(shop.org() + "/volumes/" + volume + "?with_backups=true");
-await("pruned", () -> get("/backups?volume_id=" + volume).path("items").isEmpty());
+await("pruned", () -> get("/volumes/" + volume + "/backups").path("items").isEmpty());
 assertThat(catalog(directory).subjects()).isEmpty();
 }
 
