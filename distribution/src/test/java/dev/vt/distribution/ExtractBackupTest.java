@@ -1,5 +1,12 @@
 package dev.vt.distribution;
 
+import dev.vt.backup.format.BackupFile;
+import dev.vt.backup.format.ResourceKey;
+import dev.vt.kernel.Digests;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Objects;
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.ResticEngine;
 import dev.vt.backup.format.Frames;
