@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  */
 public final class ResticEngine implements BackupEngine {
     public static final String VOLUME_FILE = "volume.raw";
-public static final String VM_FILE = "disks.vtvm";
-public static final String SITE_FILE = "site.tar";
+    public static final String VM_FILE = "disks.vtvm";
+    public static final String SITE_FILE = "site.tar";
 
     private static final int BUFFER = 1 << 20;
     /**
@@ -291,13 +291,16 @@ public static final String SITE_FILE = "site.tar";
     }
 
     /** Reads a backup on any operating system, and writes nothing to the store. */
-public static void readOnClient(Path restic, Repository repository, String tag, String file, OutputStream bytes, Cancellation cancellation) throws IOException {
-try (ResticSession session = ResticSession.openOnClient(restic.toString(), COMMAND_TIMEOUT, repository, cancellation)) {
-dump(session, snapshotId(session, tag), file, bytes);
-}
-}
+    public static void readOnClient(
+            Path restic, Repository repository, String tag, String file, OutputStream bytes, Cancellation cancellation)
+            throws IOException {
+        try (ResticSession session =
+                ResticSession.openOnClient(restic.toString(), COMMAND_TIMEOUT, repository, cancellation)) {
+            dump(session, snapshotId(session, tag), file, bytes);
+        }
+    }
 
-private static void dump(ResticSession session, String snapshotId, String file, OutputStream bytes) {
+    private static void dump(ResticSession session, String snapshotId, String file, OutputStream bytes) {
         try (ResticProcess restic = session.start(List.of("dump", snapshotId, "/" + file))) {
             byte[] buffer = new byte[BUFFER];
             while (true) {

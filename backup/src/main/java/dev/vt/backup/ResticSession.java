@@ -41,7 +41,7 @@ final class ResticSession implements AutoCloseable {
     private final String binary;
     private final Duration commandTimeout;
     private final Path directory;
-private final boolean onClient;
+    private final boolean onClient;
     private final Cancellation cancellation;
     private final Map<String, String> environment = new TreeMap<>();
     private final List<String> options = new ArrayList<>(List.of("--no-cache"));
@@ -65,8 +65,9 @@ private final boolean onClient;
         }
     }
 
-    private ResticSession(String binary, Duration commandTimeout, Path directory, boolean onClient, Cancellation cancellation) {
-this.onClient = onClient;
+    private ResticSession(
+            String binary, Duration commandTimeout, Path directory, boolean onClient, Cancellation cancellation) {
+        this.onClient = onClient;
         this.binary = binary;
         this.commandTimeout = commandTimeout;
         this.directory = directory;
@@ -98,25 +99,39 @@ this.onClient = onClient;
         }
     }
 
-/** Opens a session for reading on a machine that may have neither a tmpfs nor setpriv. The key is in restic's environment. */
-static ResticSession openOnClient(String binary, Duration commandTimeout, Repository repository, Cancellation cancellation) throws IOException {
-ResticSession session = new ResticSession(binary, commandTimeout, Files.createTempDirectory(PREFIX), true, cancellation);
-session.ignoreLocks();
-return session.configured(repository);
-}
+    /** Opens a session for reading on a machine that may have neither a tmpfs nor setpriv. The key is in restic's environment. */
+    static ResticSession openOnClient(
+            String binary, Duration commandTimeout, Repository repository, Cancellation cancellation)
+            throws IOException {
+        ResticSession session =
+                new ResticSession(binary, commandTimeout, Files.createTempDirectory(PREFIX), true, cancellation);
+        session.ignoreLocks();
+        return session.configured(repository);
+    }
 
-private ResticSession configured(Repository repository) throws IOException {
-try { configure(repository); return this; } catch (IOException | RuntimeException e) { close(); throw e; }
-}
+    private ResticSession configured(Repository repository) throws IOException {
+        try {
+            configure(repository);
+            return this;
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
 
     private void configure(Repository repository) throws IOException {
         // On NixOS, nice and restic are only in the directories of the service's own PATH.
         String inherited = System.getenv("PATH") instanceof String path && !path.isEmpty() ? ":" + path : "";
         environment.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" + inherited);
         environment.put("LC_ALL", "C");
-        if (onClient) { environment.put("RESTIC_PASSWORD", new String(repository.password(), StandardCharsets.US_ASCII)); } else {
-environment.put("RESTIC_PASSWORD_FILE", secretFile("password", repository.password()).toString()); }
-BackupStore store = repository.store();
+        if (onClient) {
+            environment.put("RESTIC_PASSWORD", new String(repository.password(), StandardCharsets.US_ASCII));
+        } else {
+            environment.put(
+                    "RESTIC_PASSWORD_FILE",
+                    secretFile("password", repository.password()).toString());
+        }
+        BackupStore store = repository.store();
         switch (store.kind()) {
             case "dir" ->
                 environment.put(
@@ -197,7 +212,8 @@ BackupStore store = repository.store();
     }
 
     ResticProcess start(List<String> arguments) {
-        List<String> command = new ArrayList<>(onClient ? List.of(binary) : List.of("setpriv", "--pdeathsig", "KILL", "nice", "-n", "10", binary));
+        List<String> command = new ArrayList<>(
+                onClient ? List.of(binary) : List.of("setpriv", "--pdeathsig", "KILL", "nice", "-n", "10", binary));
         command.addAll(options);
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);

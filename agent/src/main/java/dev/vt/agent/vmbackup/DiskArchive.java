@@ -1,6 +1,5 @@
 package dev.vt.agent.vmbackup;
 
-import dev.vt.backup.format.DiskDecoder;
 import dev.vt.agent.diskjob.JobResult;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;
@@ -10,6 +9,7 @@ import dev.vt.backup.BackupEngine;
 import dev.vt.backup.BackupException;
 import dev.vt.backup.Cancellation;
 import dev.vt.backup.Repository;
+import dev.vt.backup.format.DiskDecoder;
 import java.io.IOException;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;

@@ -1,7 +1,5 @@
 package dev.vt.backup.format;
 
-import java.security.GeneralSecurityException;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.IdSource;
@@ -19,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
@@ -49,16 +49,18 @@ public final class BackupFile {
         void writeTo(OutputStream out) throws IOException;
     }
 
-/** Protects the key of a file. */
-public interface Key {
-/** Wraps the file's own key, for storage in the header. */
-ObjectNode wrap(byte[] fileKey, String backupId, SecureRandom random);
+    /** Protects the key of a file. */
+    public interface Key {
+        /** Wraps the file's own key, for storage in the header. */
+        ObjectNode wrap(byte[] fileKey, String backupId, SecureRandom random);
 
-/** Unwraps the file's own key. Returns empty if the file uses another kind of key. */
-Optional<byte[]> unwrap(JsonNode key, String backupId) throws GeneralSecurityException;
+        /** Unwraps the file's own key. Returns empty if the file uses another kind of key. */
+        Optional<byte[]> unwrap(JsonNode key, String backupId) throws GeneralSecurityException;
 
-static byte[] context(String backupId) { return FileCipher.context("vt-backup-key", backupId); }
-}
+        static byte[] context(String backupId) {
+            return FileCipher.context("vt-backup-key", backupId);
+        }
+    }
 
     /** Atomically creates a backup file that only its owner can read. */
     public static void create(Path file, Key key, IdSource ids, Instant now, SecureRandom random, Content content)

@@ -1,21 +1,21 @@
 package dev.vt.backup.recovery;
 
-import com.fasterxml.jackson.databind.node.TextNode;
-import java.util.Map;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,8 +46,12 @@ public record RecoveryFile(String format, String clusterId, String keyId, String
     /** Drops the parser's error, because that quotes its input. */
     private static Optional<RecoveryFile> parse(byte[] content) {
         try {
-            JsonNode json = Json.MAPPER.reader().with(JsonReadFeature.ALLOW_TRAILING_COMMA).with(JsonReadFeature.ALLOW_JAVA_COMMENTS).readTree(decode(content).replaceAll("(?m)^```.*", ""));
-stripValues(json);
+            JsonNode json = Json.MAPPER
+                    .reader()
+                    .with(JsonReadFeature.ALLOW_TRAILING_COMMA)
+                    .with(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+                    .readTree(decode(content).replaceAll("(?m)^```.*", ""));
+            stripValues(json);
             boolean complete = json.path("format").asText().equals(FORMAT)
                     && Stream.of("/cluster_id", "/key_id")
                             .allMatch(id -> json.at(id).asText().matches("[a-z]+_[0-9a-z]+"))
@@ -67,20 +71,26 @@ stripValues(json);
         }
     }
 
-/** Accepts what editors, PowerShell and password managers do to text: byte order marks, UTF-16, no-break spaces and typographic quotes. */
-private static String decode(byte[] content) {
-boolean utf16 = content.length > 0 && Byte.toUnsignedInt(content[0]) >= 0xfe;
-String text = new String(content, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\ufeff", "").replace('\u00a0', ' ');
-return text.contains("\"") ? text : text.replace('“', '"').replace('”', '"');
-}
+    /** Accepts what editors, PowerShell and password managers do to text: byte order marks, UTF-16, no-break spaces and typographic quotes. */
+    private static String decode(byte[] content) {
+        boolean utf16 = content.length > 0 && Byte.toUnsignedInt(content[0]) >= 0xfe;
+        String text = new String(content, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+                .replace("\ufeff", "")
+                .replace('\u00a0', ' ');
+        return text.contains("\"") ? text : text.replace('“', '"').replace('”', '"');
+    }
 
-/** Removes the spaces that come with a pasted value. */
-private static void stripValues(JsonNode json) {
-for (Map.Entry<String, JsonNode> member : json.properties()) {
-JsonNode value = member.getValue();
-if (value.isTextual()) { member.setValue(TextNode.valueOf(value.asText().replaceAll("^ +| +$", ""))); } else { stripValues(value); }
-}
-}
+    /** Removes the spaces that come with a pasted value. */
+    private static void stripValues(JsonNode json) {
+        for (Map.Entry<String, JsonNode> member : json.properties()) {
+            JsonNode value = member.getValue();
+            if (value.isTextual()) {
+                member.setValue(TextNode.valueOf(value.asText().replaceAll("^ +| +$", "")));
+            } else {
+                stripValues(value);
+            }
+        }
+    }
 
     public String text() {
         return Json.toTree(this).toPrettyString() + "\n";

@@ -19,6 +19,10 @@ public final class BackupCli implements CommandProvider {
         backups.add("setup", SetupCommand::new)
                 .example("Back up everything to a bucket", "vt backups setup s3:https://s3.example.com/vt-backups");
         backups.add("status", StatusCommand::new).example("Show what needs attention", "vt backups status --problems");
-backups.add("extract", ExtractCommand::new).example("List what the store has", "vt backups extract --recovery-file vt-recovery.json").example("Get the files of a volume", "vt backups extract uploads --recovery-file vt-recovery.json --out uploads");
+        backups.add("extract", ExtractCommand::new)
+                .example("List what the store has", "vt backups extract --recovery-file vt-recovery.json")
+                .example(
+                        "Get the files of a volume",
+                        "vt backups extract uploads --recovery-file vt-recovery.json --out uploads");
     }
 }

@@ -209,5 +209,7 @@ public final class SitesDomain {
                         .toList());
     }
 
-public List<Catalog.Subject> backupCatalog() { return repositories.catalog(); }
+    public List<Catalog.Subject> backupCatalog() {
+        return repositories.catalog();
+    }
 }

@@ -1,7 +1,6 @@
 package dev.vt.control.storage;
 
 import dev.vt.backup.recovery.Catalog;
-import java.util.stream.Stream;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
@@ -61,6 +60,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Wires the storage domain. */
 public final class StorageDomain {
@@ -241,5 +241,8 @@ public final class StorageDomain {
                 new PoolGauges(cluster.metrics, pools));
     }
 
-public List<Catalog.Subject> backupCatalog() { return Stream.concat(jobs.catalog().stream(), vmBackups.catalog().stream()).toList(); }
+    public List<Catalog.Subject> backupCatalog() {
+        return Stream.concat(jobs.catalog().stream(), vmBackups.catalog().stream())
+                .toList();
+    }
 }

@@ -1,7 +1,7 @@
 package dev.vt.control.cluster.backup;
 
-import dev.vt.backup.format.BackupFormatException;
 import dev.vt.backup.format.BackupFile;
+import dev.vt.backup.format.BackupFormatException;
 import dev.vt.control.cluster.blob.StoredImages;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.eventlog.Verification;

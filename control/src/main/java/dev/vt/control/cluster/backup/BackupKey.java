@@ -1,14 +1,14 @@
 package dev.vt.control.cluster.backup;
 
-import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
-import dev.vt.control.crypto.masterkey.SealBrokenException;
-import java.security.GeneralSecurityException;
-import dev.vt.backup.format.BackupFile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.backup.format.BackupFile;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
+import dev.vt.control.crypto.masterkey.SealBrokenException;
 import dev.vt.control.crypto.masterkey.Sealing;
 import dev.vt.kernel.Json;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
@@ -51,7 +51,8 @@ public sealed interface BackupKey extends BackupFile.Key {
         }
     }
 
-    @Override default ObjectNode wrap(byte[] fileKey, String backupId, SecureRandom random) {
+    @Override
+    default ObjectNode wrap(byte[] fileKey, String backupId, SecureRandom random) {
         byte[] context = BackupFile.Key.context(backupId);
         ObjectNode out = Json.object();
         switch (this) {
@@ -72,11 +73,16 @@ public sealed interface BackupKey extends BackupFile.Key {
         return out;
     }
 
-    @Override default Optional<byte[]> unwrap(JsonNode key, String backupId) throws GeneralSecurityException {
-try { return open(key, backupId); } catch (SealBrokenException | MasterKeyUnavailableException e) { throw new GeneralSecurityException(e.getMessage(), e); }
-}
+    @Override
+    default Optional<byte[]> unwrap(JsonNode key, String backupId) throws GeneralSecurityException {
+        try {
+            return open(key, backupId);
+        } catch (SealBrokenException | MasterKeyUnavailableException e) {
+            throw new GeneralSecurityException(e.getMessage(), e);
+        }
+    }
 
-private Optional<byte[]> open(JsonNode key, String backupId) {
+    private Optional<byte[]> open(JsonNode key, String backupId) {
         byte[] context = BackupFile.Key.context(backupId);
         byte[] wrapped = bytes(key, "wrapped");
         return switch (this) {

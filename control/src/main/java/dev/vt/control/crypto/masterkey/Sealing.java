@@ -1,11 +1,8 @@
 package dev.vt.control.crypto.masterkey;
 
-import dev.vt.backup.format.FileCipher;
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.subtle.AesGcmJce;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import dev.vt.backup.format.FileCipher;
 import java.security.GeneralSecurityException;
 
 /**

@@ -1,6 +1,5 @@
 package dev.vt.control.deploy.rollout;
 
-import dev.vt.control.storage.volume.VolumeAction;
 import dev.vt.control.apps.desired.DesiredRelease;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
@@ -18,6 +17,7 @@ import dev.vt.control.compute.workload.RunSettings;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.network.route.Routes;
+import dev.vt.control.storage.volume.VolumeAction;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
@@ -187,8 +187,10 @@ final class DeployWriter {
         if (!rollback) {
             regions.requireVolumesInPlace(env.id(), running);
         }
-        boolean expectsBackups = plan.volumes().stream().anyMatch(action -> action instanceof VolumeAction.Create created && created.backupEnabled());
-return plan.withWarnings(regions.warnings(env.id(), running)).withWarnings(expectsBackups ? volumes.backupWarning().stream().toList() : List.of())
+        boolean expectsBackups = plan.volumes().stream()
+                .anyMatch(action -> action instanceof VolumeAction.Create created && created.backupEnabled());
+        return plan.withWarnings(regions.warnings(env.id(), running))
+                .withWarnings(expectsBackups ? volumes.backupWarning().stream().toList() : List.of())
                 .withWarnings(deploys.renameWarnings(env, manifest));
     }
 

@@ -1,10 +1,10 @@
 package dev.vt.control.postgres.archive;
 
-import dev.vt.backup.format.DatabaseLayout;
-import dev.vt.backup.format.BackupFormatException;
-import dev.vt.backup.format.BackupFile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vt.backup.format.BackupFile;
+import dev.vt.backup.format.BackupFormatException;
+import dev.vt.backup.format.DatabaseLayout;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.postgres.database.Database;
@@ -16,7 +16,6 @@ import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The objects of one database in a backup store. Each is compressed and encrypted. Thread-safe; calls block.

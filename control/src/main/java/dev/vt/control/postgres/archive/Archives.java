@@ -1,9 +1,9 @@
 package dev.vt.control.postgres.archive;
 
-import dev.vt.backup.format.DatabaseLayout;
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.format.DatabaseLayout;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.postgres.database.Database;

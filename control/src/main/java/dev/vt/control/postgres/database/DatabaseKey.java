@@ -2,13 +2,9 @@ package dev.vt.control.postgres.database;
 
 import dev.vt.backup.format.FileCipher;
 import dev.vt.backup.format.ResourceKey;
-import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.crypto.masterkey.Sealing;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** The secret from which the passwords of a database and the keys of its backups are derived. */
 public record DatabaseKey(byte[] secret) {
@@ -29,9 +25,11 @@ public record DatabaseKey(byte[] secret) {
         return HexFormat.of().formatHex(FileCipher.derive(secret, "password", role), 0, 20);
     }
 
-    public ResourceKey forObject(String name) { return new ResourceKey(secret, name); }
+    public ResourceKey forObject(String name) {
+        return new ResourceKey(secret, name);
+    }
 
-@Override
+    @Override
     public String toString() {
         return "DatabaseKey[redacted]";
     }

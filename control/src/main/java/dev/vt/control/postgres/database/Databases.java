@@ -1,9 +1,6 @@
 package dev.vt.control.postgres.database;
 
 import dev.vt.backup.recovery.Catalog;
-import java.util.HexFormat;
-import java.util.Objects;
-import java.util.stream.Stream;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.crypto.masterkey.RecordVault;
 import dev.vt.control.framework.http.Call;
@@ -20,11 +17,14 @@ import dev.vt.control.postgres.replication.Replication;
 import dev.vt.eventlog.SideOperation;
 import dev.vt.kernel.Json;
 import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -172,14 +172,28 @@ public final class Databases extends ResourceQueries<Database> {
         draft.side(new SideOperation.Delete(OBSERVATION, id));
     }
 
-/** Returns the databases that have a base backup. */
-public List<Catalog.Subject> catalog() {
-return Stream.concat(live().stream(), deletedWithBackups().stream()).filter(database -> !database.baseBackups().isEmpty()).flatMap(database -> catalogEntry(database).stream()).toList();
-}
+    /** Returns the databases that have a base backup. */
+    public List<Catalog.Subject> catalog() {
+        return Stream.concat(live().stream(), deletedWithBackups().stream())
+                .filter(database -> !database.baseBackups().isEmpty())
+                .flatMap(database -> catalogEntry(database).stream())
+                .toList();
+    }
 
-private Optional<Catalog.Subject> catalogEntry(Database database) {
-String store = Objects.requireNonNull(database.backups()).store();
-List<Catalog.Backup> listed = database.baseBackups().stream().map(base -> Catalog.Backup.of(base.id(), base.consistentAt(), store, new Catalog.Base(base.parts(), base.firstSegment()))).toList();
-return vault.open(database.id() + "/key", DatabaseKey.class).map(key -> new Catalog.Subject(Catalog.Kind.DATABASE, database.id(), database.row().orgId(), database.name(), HexFormat.of().formatHex(key.secret()), null, listed));
-}
+    private Optional<Catalog.Subject> catalogEntry(Database database) {
+        String store = Objects.requireNonNull(database.backups()).store();
+        List<Catalog.Backup> listed = database.baseBackups().stream()
+                .map(base -> Catalog.Backup.of(
+                        base.id(), base.consistentAt(), store, new Catalog.Base(base.parts(), base.firstSegment())))
+                .toList();
+        return vault.open(database.id() + "/key", DatabaseKey.class)
+                .map(key -> new Catalog.Subject(
+                        Catalog.Kind.DATABASE,
+                        database.id(),
+                        database.row().orgId(),
+                        database.name(),
+                        HexFormat.of().formatHex(key.secret()),
+                        null,
+                        listed));
+    }
 }

@@ -1,8 +1,8 @@
 package dev.vt.control.server.recovery;
 
-import dev.vt.backup.format.BackupFormatException;
-import dev.vt.backup.format.BackupFile;
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.format.BackupFile;
+import dev.vt.backup.format.BackupFormatException;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.backup.recovery.ClusterAccess;
 import dev.vt.backup.recovery.RecoveryFile;

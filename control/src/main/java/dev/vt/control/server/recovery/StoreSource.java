@@ -1,7 +1,7 @@
 package dev.vt.control.server.recovery;
 
-import dev.vt.backup.format.BackupFormatException;
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.format.BackupFormatException;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.cluster.backupstore.StoreRecords;
 import dev.vt.control.cluster.continuousbackup.StoredBackup;

@@ -64,5 +64,7 @@ final class BackupQueries extends ResourceQueries<SiteBackup> {
                 "status = 'failed' AND id IN (SELECT max(id) FROM site_backups WHERE status IN ('completed', 'failed') GROUP BY site_env_id)");
     }
 
-List<SiteBackup> completed() { return select("status = 'completed' AND deleted_at IS NULL"); }
+    List<SiteBackup> completed() {
+        return select("status = 'completed' AND deleted_at IS NULL");
+    }
 }

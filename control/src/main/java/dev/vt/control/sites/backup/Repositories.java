@@ -1,8 +1,5 @@
 package dev.vt.control.sites.backup;
 
-import dev.vt.backup.recovery.Catalog;
-import java.util.Locale;
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
@@ -12,6 +9,7 @@ import dev.vt.backup.BackupException;
 import dev.vt.backup.Cancellation;
 import dev.vt.backup.Repository;
 import dev.vt.backup.ResticEngine;
+import dev.vt.backup.recovery.Catalog;
 import dev.vt.control.cluster.backup.ServerFiles;
 import dev.vt.control.crypto.masterkey.Sealing;
 import dev.vt.control.framework.resource.Draft;
@@ -33,6 +31,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -283,19 +283,46 @@ public final class Repositories {
         return siteId + "/backups";
     }
 
-private static String path(SiteBackup backup, Key key) { return "sites/" + backup.orgId() + "/" + backup.siteId() + requireNonNullElse(key.suffix(), ""); }
+    private static String path(SiteBackup backup, Key key) {
+        return "sites/" + backup.orgId() + "/" + backup.siteId() + requireNonNullElse(key.suffix(), "");
+    }
 
-/** Returns the environments that have a restorable backup in a store. */
-public List<Catalog.Subject> catalog() {
-return new BackupQueries(state).completed().stream().filter(backup -> backup.store() != null && !isLocal(backup.store())).collect(Collectors.groupingBy(SiteBackup::siteEnvId)).values().stream().flatMap(backups -> catalogEntry(backups).stream()).toList();
-}
+    /** Returns the environments that have a restorable backup in a store. */
+    public List<Catalog.Subject> catalog() {
+        return new BackupQueries(state)
+                .completed().stream()
+                        .filter(backup -> backup.store() != null && !isLocal(backup.store()))
+                        .collect(Collectors.groupingBy(SiteBackup::siteEnvId))
+                        .values()
+                        .stream()
+                        .flatMap(backups -> catalogEntry(backups).stream())
+                        .toList();
+    }
 
-private Optional<Catalog.Subject> catalogEntry(List<SiteBackup> backups) {
-SiteBackup newest = backups.getLast();
-return vault.open(vaultKey(newest.siteId()), Key.class).map(key -> new Catalog.Subject(Catalog.Kind.SITE, newest.siteEnvId(), newest.orgId(), newest.target(), key.password(), null, backups.stream().map(backup -> catalogEntry(backup, key)).toList()));
-}
+    private Optional<Catalog.Subject> catalogEntry(List<SiteBackup> backups) {
+        SiteBackup newest = backups.getLast();
+        return vault.open(vaultKey(newest.siteId()), Key.class)
+                .map(key -> new Catalog.Subject(
+                        Catalog.Kind.SITE,
+                        newest.siteEnvId(),
+                        newest.orgId(),
+                        newest.target(),
+                        key.password(),
+                        null,
+                        backups.stream()
+                                .map(backup -> catalogEntry(backup, key))
+                                .toList()));
+    }
 
-private static Catalog.Backup catalogEntry(SiteBackup backup, Key key) {
-return new Catalog.Backup(backup.id(), requireNonNullElse(backup.takenAt(), backup.row().createdAt()).toString(), requireNonNull(backup.store()), new Catalog.Snapshot(path(backup, key), backup.tag(backup.attempt()), backup.sha256(), Map.of()), null, backup.scope() == BackupScope.FULL ? null : backup.scope().name().toLowerCase(Locale.ROOT));
-}
+    private static Catalog.Backup catalogEntry(SiteBackup backup, Key key) {
+        return new Catalog.Backup(
+                backup.id(),
+                requireNonNullElse(backup.takenAt(), backup.row().createdAt()).toString(),
+                requireNonNull(backup.store()),
+                new Catalog.Snapshot(path(backup, key), backup.tag(backup.attempt()), backup.sha256(), Map.of()),
+                null,
+                backup.scope() == BackupScope.FULL
+                        ? null
+                        : backup.scope().name().toLowerCase(Locale.ROOT));
+    }
 }

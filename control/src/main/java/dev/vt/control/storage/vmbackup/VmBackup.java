@@ -1,9 +1,7 @@
 package dev.vt.control.storage.vmbackup;
 
-import dev.vt.backup.recovery.Catalog;
-import java.util.Map;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.backup.recovery.Catalog;
 import dev.vt.control.compute.vm.state.RestorePoint;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.Ref;
@@ -18,7 +16,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A backup of a VM, as stored in the view. It is running while it has neither a success nor a failure. */
@@ -155,8 +155,17 @@ record VmBackup(
                 success == null ? null : success.pauseMs());
     }
 
-Catalog.Backup catalogEntry() {
-Map<String, String> diskNames = created.disks().stream().collect(Collectors.toMap(RestorePoint.SavedDisk::diskId, RestorePoint.SavedDisk::name));
-return Catalog.Backup.of(id(), dataTime(), created.store(), new Catalog.Snapshot(created.repository(), id(), Objects.requireNonNull(success).sha256(), diskNames));
-}
+    Catalog.Backup catalogEntry() {
+        Map<String, String> diskNames = created.disks().stream()
+                .collect(Collectors.toMap(RestorePoint.SavedDisk::diskId, RestorePoint.SavedDisk::name));
+        return Catalog.Backup.of(
+                id(),
+                dataTime(),
+                created.store(),
+                new Catalog.Snapshot(
+                        created.repository(),
+                        id(),
+                        Objects.requireNonNull(success).sha256(),
+                        diskNames));
+    }
 }

@@ -1,8 +1,7 @@
 package dev.vt.control.storage.vmbackup;
 
-import dev.vt.backup.recovery.Catalog;
-import java.nio.charset.StandardCharsets;
 import dev.vt.api.node.VmBackupJob;
+import dev.vt.backup.recovery.Catalog;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vm.state.VmRestore;
@@ -18,6 +17,7 @@ import dev.vt.control.storage.volumebackup.VolumeJobs;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -224,16 +224,31 @@ public final class VmBackups {
         return Optional.empty();
     }
 
-/** Returns the VMs that have a restorable backup. */
-public List<Catalog.Subject> catalog() {
-return state.read(VmBackupQueries::byVm).values().stream().map(all -> all.stream().filter(VmBackup::isUsable).toList()).filter(usable -> !usable.isEmpty()).flatMap(usable -> catalogEntry(usable).stream()).toList();
-}
+    /** Returns the VMs that have a restorable backup. */
+    public List<Catalog.Subject> catalog() {
+        return state.read(VmBackupQueries::byVm).values().stream()
+                .map(all -> all.stream().filter(VmBackup::isUsable).toList())
+                .filter(usable -> !usable.isEmpty())
+                .flatMap(usable -> catalogEntry(usable).stream())
+                .toList();
+    }
 
-private Optional<Catalog.Subject> catalogEntry(List<VmBackup> backups) {
-String id = backups.getFirst().vmId();
-Optional<Vm> vm = vms.find(id);
-String name = vm.map(Vm::name).orElse(backups.getFirst().created().vmName());
-String baseImage = vm.map(found -> found.definition().image()).filter(image -> image.firmware() == null).map(image -> image.ref()).orElse(null);
-return keys.open(id).map(key -> new Catalog.Subject(Catalog.Kind.VM, id, null, name, new String(key, StandardCharsets.US_ASCII), baseImage, backups.stream().map(VmBackup::catalogEntry).toList()));
-}
+    private Optional<Catalog.Subject> catalogEntry(List<VmBackup> backups) {
+        String id = backups.getFirst().vmId();
+        Optional<Vm> vm = vms.find(id);
+        String name = vm.map(Vm::name).orElse(backups.getFirst().created().vmName());
+        String baseImage = vm.map(found -> found.definition().image())
+                .filter(image -> image.firmware() == null)
+                .map(image -> image.ref())
+                .orElse(null);
+        return keys.open(id)
+                .map(key -> new Catalog.Subject(
+                        Catalog.Kind.VM,
+                        id,
+                        null,
+                        name,
+                        new String(key, StandardCharsets.US_ASCII),
+                        baseImage,
+                        backups.stream().map(VmBackup::catalogEntry).toList()));
+    }
 }

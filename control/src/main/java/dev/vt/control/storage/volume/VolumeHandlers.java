@@ -177,8 +177,11 @@ final class VolumeHandlers {
         if (!writer.create(id, owner, definition)) {
             return;
         }
-        String summary = volumes.backupWarning().filter(_ -> definition.backupEnabled()).map(warning -> "created; warning: " + warning).orElse("created");
-draft.change(new Change("create", "volume", id, definition.name(), summary, false));
+        String summary = volumes.backupWarning()
+                .filter(_ -> definition.backupEnabled())
+                .map(warning -> "created; warning: " + warning)
+                .orElse("created");
+        draft.change(new Change("create", "volume", id, definition.name(), summary, false));
         String processType = body.processType();
         if (processType != null && env.isPresent()) {
             AttachmentDefinition attachment = new AttachmentDefinition(

@@ -1,12 +1,12 @@
 package dev.vt.control.storage.volume;
 
-import dev.vt.control.cluster.backupstore.StoreLocality;
-import dev.vt.control.cluster.config.ConfigWatch;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.ReleaseImages;
+import dev.vt.control.cluster.backupstore.StoreLocality;
+import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.instance.Instances;
 import dev.vt.control.compute.placement.WorkloadRegions;
@@ -576,12 +576,17 @@ public final class Volumes {
         writer.finish();
     }
 
-/** Returns why the data of a new volume would not outlast the machines. Tenants read it, so it names no location. */
-public Optional<String> backupWarning() {
-List<String> stores = state.read(ConfigWatch::asOf).backup().stores();
-String fix = "; an operator can add one with: vt backups setup s3:https://HOST/BUCKET";
-if (stores.isEmpty()) { return Optional.of("volumes are not backed up, because the cluster has no backup store" + fix); }
-String location = stores.getFirst().substring(stores.getFirst().indexOf('=') + 1);
-return StoreLocality.isOnThisMachine(location) ? Optional.of("backups would be lost with the server's machine, because they go to no store outside it" + fix) : Optional.empty();
-}
+    /** Returns why the data of a new volume would not outlast the machines. Tenants read it, so it names no location. */
+    public Optional<String> backupWarning() {
+        List<String> stores = state.read(ConfigWatch::asOf).backup().stores();
+        String fix = "; an operator can add one with: vt backups setup s3:https://HOST/BUCKET";
+        if (stores.isEmpty()) {
+            return Optional.of("volumes are not backed up, because the cluster has no backup store" + fix);
+        }
+        String location = stores.getFirst().substring(stores.getFirst().indexOf('=') + 1);
+        return StoreLocality.isOnThisMachine(location)
+                ? Optional.of(
+                        "backups would be lost with the server's machine, because they go to no store outside it" + fix)
+                : Optional.empty();
+    }
 }

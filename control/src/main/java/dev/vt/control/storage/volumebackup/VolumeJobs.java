@@ -1,11 +1,9 @@
 package dev.vt.control.storage.volumebackup;
 
-import dev.vt.backup.recovery.Catalog;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.BackupStore;
 import dev.vt.api.node.VolumeJob;
+import dev.vt.backup.recovery.Catalog;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
@@ -23,6 +21,7 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.manifest.secrets.SecretBundle;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -35,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -519,18 +519,42 @@ public final class VolumeJobs {
                         .map(password -> new Credentials(found.owner(), password, store))));
     }
 
-/** Returns the volumes that have a restorable backup. */
-public List<Catalog.Subject> catalog() {
-return state.read(handle -> handle.select("SELECT * FROM backups WHERE status = 'succeeded' AND deleted_at IS NULL ORDER BY id").map((row, _) -> Backup.of(row)).list())
-.stream().collect(Collectors.groupingBy(backup -> backup.created().volumeId())).values().stream().flatMap(backups -> catalogEntry(backups).stream()).toList();
-}
+    /** Returns the volumes that have a restorable backup. */
+    public List<Catalog.Subject> catalog() {
+        return state
+                .read(handle -> handle.select(
+                                "SELECT * FROM backups WHERE status = 'succeeded' AND deleted_at IS NULL ORDER BY id")
+                        .map((row, _) -> Backup.of(row))
+                        .list())
+                .stream()
+                .collect(Collectors.groupingBy(backup -> backup.created().volumeId()))
+                .values()
+                .stream()
+                .flatMap(backups -> catalogEntry(backups).stream())
+                .toList();
+    }
 
-private Optional<Catalog.Subject> catalogEntry(List<Backup> backups) {
-Backup newest = backups.getLast();
-String id = newest.created().volumeId();
-String name = volumes.find(id).map(Volume::name).orElse(newest.volumeName());
-String repository = repository(newest);
-List<Catalog.Backup> listed = backups.stream().map(backup -> Catalog.Backup.of(backup.id(), backup.row().createdAt(), backup.created().storeKey(), new Catalog.Snapshot(repository, backup.id(), backup.status().plaintextSha256(), Map.of()))).toList();
-return keys.open(id).map(key -> new Catalog.Subject(Catalog.Kind.VOLUME, id, newest.row().orgId(), name, new String(key, StandardCharsets.US_ASCII), null, listed));
-}
+    private Optional<Catalog.Subject> catalogEntry(List<Backup> backups) {
+        Backup newest = backups.getLast();
+        String id = newest.created().volumeId();
+        String name = volumes.find(id).map(Volume::name).orElse(newest.volumeName());
+        String repository = repository(newest);
+        List<Catalog.Backup> listed = backups.stream()
+                .map(backup -> Catalog.Backup.of(
+                        backup.id(),
+                        backup.row().createdAt(),
+                        backup.created().storeKey(),
+                        new Catalog.Snapshot(
+                                repository, backup.id(), backup.status().plaintextSha256(), Map.of())))
+                .toList();
+        return keys.open(id)
+                .map(key -> new Catalog.Subject(
+                        Catalog.Kind.VOLUME,
+                        id,
+                        newest.row().orgId(),
+                        name,
+                        new String(key, StandardCharsets.US_ASCII),
+                        null,
+                        listed));
+    }
 }

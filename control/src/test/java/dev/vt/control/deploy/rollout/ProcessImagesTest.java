@@ -119,6 +119,8 @@ class ProcessImagesTest {
                 + "mounts = [{ volume = \"data\", path = \"/data\" }]\n[[volumes]]\nname = \"data\"\nsize = \"1Gi\"\n";
 
         assertThat(plan(shop.released("one", mounted)).path("warnings"))
-                .satisfiesExactly(first -> assertThat(first.asText()).contains("the image of db stores data in /logs"), second -> assertThat(second.asText()).contains("the cluster has no backup store"));
+                .satisfiesExactly(
+                        first -> assertThat(first.asText()).contains("the image of db stores data in /logs"),
+                        second -> assertThat(second.asText()).contains("the cluster has no backup store"));
     }
 }

@@ -1,6 +1,5 @@
 package dev.vt.control.server.recovery;
 
-import dev.vt.backup.format.BackupFile;
 import static dev.vt.control.testing.TestNode.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +13,7 @@ import dev.vt.api.node.NodeHoldings.HeldVolume;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.backup.format.BackupFile;
 import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.server.recovery.BackupOptions.Action;

@@ -1,13 +1,5 @@
 package dev.vt.control.storage.volumebackup;
 
-import dev.vt.backup.recovery.Catalog;
-import dev.vt.backup.recovery.RecoveryFile;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Clock;
-import java.util.Map;
-import org.junit.jupiter.api.io.TempDir;
 import static dev.vt.control.testing.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,6 +12,8 @@ import dev.vt.api.node.VolumeJob;
 import dev.vt.api.proto.JobCredentialsRequest;
 import dev.vt.api.proto.JobCredentialsResponse;
 import dev.vt.api.proto.JobStatus;
+import dev.vt.backup.recovery.Catalog;
+import dev.vt.backup.recovery.RecoveryFile;
 import dev.vt.control.testing.LogCapture;
 import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
@@ -30,9 +24,14 @@ import dev.vt.control.testing.TestServer;
 import dev.vt.eventlog.SideOperation;
 import dev.vt.kernel.Json;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,6 +39,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots, backups and restores over HTTP and the link of a node; the test plays the node's part of each job. */
 class VolumeJobHandlersTest {
@@ -663,39 +663,52 @@ class VolumeJobHandlersTest {
         assertThat(client.post(shop.env() + "/attachments", attachment).code()).isEmpty();
     }
 
-@Test void aNewVolumeWarnsUntilThereIsAStoreOffTheMachine() {
-assertThat(creationSummary("first")).contains("warning", "has no backup store");
-store();
-assertThat(creationSummary("second")).contains("lost with the server's machine").doesNotContain("/srv");
-}
+    @Test
+    void aNewVolumeWarnsUntilThereIsAStoreOffTheMachine() {
+        assertThat(creationSummary("first")).contains("warning", "has no backup store");
+        store();
+        assertThat(creationSummary("second"))
+                .contains("lost with the server's machine")
+                .doesNotContain("/srv");
+    }
 
-private String creationSummary(String name) {
-return shop.client().post(shop.org() + "/volumes", Json.object().put("name", name).put("size_bytes", GIB)).json().at("/receipt/changes/0/summary").asText();
-}
+    private String creationSummary(String name) {
+        return shop.client()
+                .post(shop.org() + "/volumes", Json.object().put("name", name).put("size_bytes", GIB))
+                .json()
+                .at("/receipt/changes/0/summary")
+                .asText();
+    }
 
-@Test void theCatalogHasABackupUntilItsKeyIsDestroyed(@TempDir Path directory) throws IOException {
-assertThat(catalog(directory).subjects()).isEmpty();
-String id = backup().id();
-await("snapshot", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
-finish(job(VolumeJob.Kind.SNAPSHOT).orElseThrow().jobId(), "succeeded", "");
-String repository = Objects.requireNonNull(planned(id).repository());
-finish(id, "succeeded", "");
+    @Test
+    void theCatalogHasABackupUntilItsKeyIsDestroyed(@TempDir Path directory) throws IOException {
+        assertThat(catalog(directory).subjects()).isEmpty();
+        String id = backup().id();
+        await("snapshot", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
+        finish(job(VolumeJob.Kind.SNAPSHOT).orElseThrow().jobId(), "succeeded", "");
+        String repository = Objects.requireNonNull(planned(id).repository());
+        finish(id, "succeeded", "");
 
-assertThat(catalog(directory).subjects()).singleElement().satisfies(subject -> {
-assertThat(subject.name()).isEqualTo("data");
-assertThat(subject.key()).matches("[0-9a-f]{64}");
-assertThat(subject.backups().getFirst().snapshot()).isEqualTo(new Catalog.Snapshot(repository, id, SHA, Map.of()));
-});
+        assertThat(catalog(directory).subjects()).singleElement().satisfies(subject -> {
+            assertThat(subject.name()).isEqualTo("data");
+            assertThat(subject.key()).matches("[0-9a-f]{64}");
+            assertThat(subject.backups().getFirst().snapshot())
+                    .isEqualTo(new Catalog.Snapshot(repository, id, SHA, Map.of()));
+        });
 
-shop.client().delete(shop.org() + "/volumes/" + volume + "?with_backups=true");
-await("pruned", () -> get("/volumes/" + volume + "/backups").path("items").isEmpty());
-assertThat(catalog(directory).subjects()).isEmpty();
-}
+        shop.client().delete(shop.org() + "/volumes/" + volume + "?with_backups=true");
+        await(
+                "pruned",
+                () -> get("/volumes/" + volume + "/backups").path("items").isEmpty());
+        assertThat(catalog(directory).subjects()).isEmpty();
+    }
 
-private Catalog catalog(Path directory) throws IOException {
-TestReply reply = server.operator().post("/v1/cluster/backup-store", Json.object().put("location", "dir:" + directory));
-assertThat(reply.status()).as(reply.toString()).isEqualTo(201);
-Path file = Files.writeString(directory.resolve("recovery.json"), reply.json().path("secret").asText());
-return Catalog.fetch(RecoveryFile.read(file), Clock.systemUTC());
-}
+    private Catalog catalog(Path directory) throws IOException {
+        TestReply reply =
+                server.operator().post("/v1/cluster/backup-store", Json.object().put("location", "dir:" + directory));
+        assertThat(reply.status()).as(reply.toString()).isEqualTo(201);
+        Path file = Files.writeString(
+                directory.resolve("recovery.json"), reply.json().path("secret").asText());
+        return Catalog.fetch(RecoveryFile.read(file), Clock.systemUTC());
+    }
 }
