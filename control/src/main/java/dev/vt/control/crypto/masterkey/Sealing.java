@@ -2,9 +2,7 @@ package dev.vt.control.crypto.masterkey;
 
 import com.google.crypto.tink.Aead;
 import com.google.crypto.tink.subtle.AesGcmJce;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import dev.vt.backup.format.FileCipher;
 import java.security.GeneralSecurityException;
 
 /**
@@ -48,12 +46,6 @@ public final class Sealing {
      * Encodes fields as associated data. Each is prefixed with its length, so that different lists never encode alike.
      */
     public static byte[] context(String... fields) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (String field : fields) {
-            byte[] bytes = field.getBytes(StandardCharsets.UTF_8);
-            out.writeBytes(ByteBuffer.allocate(4).putInt(bytes.length).array());
-            out.writeBytes(bytes);
-        }
-        return out.toByteArray();
+        return FileCipher.context(fields);
     }
 }

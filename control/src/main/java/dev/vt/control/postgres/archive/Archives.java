@@ -3,6 +3,7 @@ package dev.vt.control.postgres.archive;
 import static java.util.Objects.requireNonNull;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.format.DatabaseLayout;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.postgres.database.Database;
@@ -38,7 +39,7 @@ public record Archives(BackupStores stores, Databases databases, Path directory,
         DatabaseKey key = databases.key(database.id());
         Files.createDirectories(directory);
         return new Archive(
-                ObjectStore.of(store, context.clock()), "postgres/" + database.id() + "/", key, directory, context);
+                ObjectStore.of(store, context.clock()), DatabaseLayout.root(database.id()), key, directory, context);
     }
 
     /** Deletes the files that a crash has left. Call it before any archive is open. */

@@ -9,6 +9,7 @@ import dev.vt.backup.BackupException;
 import dev.vt.backup.Cancellation;
 import dev.vt.backup.Repository;
 import dev.vt.backup.ResticEngine;
+import dev.vt.backup.recovery.Catalog;
 import dev.vt.control.cluster.backup.ServerFiles;
 import dev.vt.control.crypto.masterkey.Sealing;
 import dev.vt.control.framework.resource.Draft;
@@ -30,6 +31,8 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -49,7 +52,6 @@ public final class Repositories {
 
     private static final Logger log = LoggerFactory.getLogger(Repositories.class);
     private static final String LOCAL_PREFIX = "server:";
-    private static final String FILE = "site.tar";
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long POLL_MILLIS = 200;
 
@@ -178,7 +180,7 @@ public final class Repositories {
         FutureTask<T> task = new FutureTask<>(() -> {
             Path keys = Files.createTempDirectory(MEMORY, keyDirectoryPrefix);
             try {
-                return operation.run(new ResticEngine(keys, FILE), repository, cancellation);
+                return operation.run(new ResticEngine(keys, ResticEngine.SITE_FILE), repository, cancellation);
             } finally {
                 repository.wipe();
                 DurableFiles.deleteTree(keys);
@@ -217,7 +219,7 @@ public final class Repositories {
                         null)));
         return new Repository(
                 store(requireNonNull(backup.store())),
-                "sites/" + backup.orgId() + "/" + backup.siteId() + requireNonNullElse(key.suffix(), ""),
+                path(backup, key),
                 key.password().getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -279,5 +281,48 @@ public final class Repositories {
 
     private static String vaultKey(String siteId) {
         return siteId + "/backups";
+    }
+
+    private static String path(SiteBackup backup, Key key) {
+        return "sites/" + backup.orgId() + "/" + backup.siteId() + requireNonNullElse(key.suffix(), "");
+    }
+
+    /** Returns the environments that have a restorable backup in a store. */
+    public List<Catalog.Subject> catalog() {
+        return new BackupQueries(state)
+                .completed().stream()
+                        .filter(backup -> backup.store() != null && !isLocal(backup.store()))
+                        .collect(Collectors.groupingBy(SiteBackup::siteEnvId))
+                        .values()
+                        .stream()
+                        .flatMap(backups -> catalogEntry(backups).stream())
+                        .toList();
+    }
+
+    private Optional<Catalog.Subject> catalogEntry(List<SiteBackup> backups) {
+        SiteBackup newest = backups.getLast();
+        return vault.open(vaultKey(newest.siteId()), Key.class)
+                .map(key -> new Catalog.Subject(
+                        Catalog.Kind.SITE,
+                        newest.siteEnvId(),
+                        newest.orgId(),
+                        newest.target(),
+                        key.password(),
+                        null,
+                        backups.stream()
+                                .map(backup -> catalogEntry(backup, key))
+                                .toList()));
+    }
+
+    private static Catalog.Backup catalogEntry(SiteBackup backup, Key key) {
+        return new Catalog.Backup(
+                backup.id(),
+                requireNonNullElse(backup.takenAt(), backup.row().createdAt()).toString(),
+                requireNonNull(backup.store()),
+                new Catalog.Snapshot(path(backup, key), backup.tag(backup.attempt()), backup.sha256(), Map.of()),
+                null,
+                backup.scope() == BackupScope.FULL
+                        ? null
+                        : backup.scope().name().toLowerCase(Locale.ROOT));
     }
 }

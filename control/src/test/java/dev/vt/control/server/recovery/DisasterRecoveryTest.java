@@ -16,7 +16,7 @@ import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.backup.recovery.ClusterAccess;
 import dev.vt.backup.recovery.RecoveryFile;
-import dev.vt.control.cluster.backup.BackupFile;
+import dev.vt.backup.format.BackupFile;
 import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.cluster.backupstore.Rehearsal;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
