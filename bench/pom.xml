@@ -9,6 +9,7 @@
 
   <dependencies>
     <dependency><groupId>dev.vt</groupId><artifactId>distribution</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>control</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>eventlog-raft</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId></dependency>

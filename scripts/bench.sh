@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# ./dev bench [loop|boot|neighbours|rootfs|append|lag|api|raft|scheduler|edge|http]: measures on this machine and prints its load beside the figures. Never a gate.
+# ./dev bench [loop|boot|neighbours|rootfs|append|age|lag|api|raft|scheduler|edge|http]: measures on this machine and prints its load beside the figures. Never a gate.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
@@ -15,6 +15,7 @@ run() {
 case "${1:-append}" in
   loop) exec scripts/bench-loop.sh "${@:2}" ;;
   append) run AppendBench "${@:2}" ;;
+  age) run AgeBench "${@:2}" ;;
   lag) run ViewLagBench "${@:2}" ;;
   api) exec scripts/bench-api.sh "${@:2}" ;;
   raft)
@@ -47,5 +48,5 @@ case "${1:-append}" in
   scheduler) run SchedulerBench "${@:2}" ;;
   edge) exec scripts/bench-edge.sh "${@:2}" ;;
   http) exec scripts/bench-http.sh "${@:2}" ;;
-  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, footprint, fleet, sites, postgres, sleep, raft, scheduler, edge or http, not '$1'" ;;
+  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, age, lag, api, footprint, fleet, sites, postgres, sleep, raft, scheduler, edge or http, not '$1'" ;;
 esac

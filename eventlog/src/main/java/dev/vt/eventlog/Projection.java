@@ -1,6 +1,7 @@
 package dev.vt.eventlog;
 
 import java.util.List;
+import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -32,6 +33,19 @@ public interface Projection {
      * id. Writes whose result is not needed should use {@link ViewWrites}.
      */
     void apply(StoredEvent event, Handle tx);
+
+    /**
+     * For a core projection, a query of {@code log.events} for the ids of aggregates that a replay up to the event {@code :last} may omit. With or without
+     * their events, <em>all</em> core views must have the same rows after that event.
+     */
+    default Optional<String> obsoleteAggregates() {
+        return Optional.empty();
+    }
+
+    /** For a derived projection, whether a server with a long log may start before a missing view is filled, as after a restore. All its readers must then wait for it by name. */
+    default boolean fillsInBackground() {
+        return false;
+    }
 
     /**
      * A table of a view.

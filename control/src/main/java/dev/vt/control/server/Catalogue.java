@@ -22,8 +22,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The projections and event schemas of this version, for tools that replay a log without starting a server.
@@ -33,8 +31,6 @@ import org.slf4j.LoggerFactory;
  * @param features every feature, for inspection only: their endpoints cannot be called
  */
 public record Catalogue(ProjectionSet projections, EventSchemas schemas, List<Feature> features) {
-    private static final Logger log = LoggerFactory.getLogger(Catalogue.class);
-
     /** Projections never decrypt, so a replay needs no master key. */
     private static final KeyWrapper NO_KEYS = new KeyWrapper() {
         @Override
@@ -101,15 +97,10 @@ public record Catalogue(ProjectionSet projections, EventSchemas schemas, List<Fe
         }
     }
 
-    /** Builds every view from the first event, compares the views with a second replay, and checks the hash chain. */
+    /** Builds the views as a restore does, compares them with a second replay, and checks the hash chain. */
     public Verification replay(PostgresAddress address) {
         try (EventStore store = EventStore.open(address, projections, schemas, EventStore.Config.DEFAULT)) {
-            if (!store.awaitDerived(store.events().head(), Duration.ofMinutes(10))) {
-                log.warn(
-                        "derived views lag behind and are not compared head={}",
-                        store.events().head());
-            }
-            return store.verify();
+            return store.verifyRestored(Duration.ofMinutes(10));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);

@@ -105,7 +105,8 @@ public final class EventRows {
         };
     }
 
-    private static void copy(Handle tx, List<StoredEvent> events, List<String> payloads) {
+    /** Inserts events with COPY, without applying them. */
+    public static void copy(Handle tx, List<StoredEvent> events, List<String> payloads) {
         StringBuilder rows = new StringBuilder(events.size() * 600);
         for (int i = 0; i < events.size(); i++) {
             row(rows, events.get(i), payloads.get(i));

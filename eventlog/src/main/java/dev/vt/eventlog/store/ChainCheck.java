@@ -60,6 +60,33 @@ final class ChainCheck {
         }
     }
 
+    /** Computes the chain hash of the event {@code last} from the stored hash of the event {@code after}. */
+    static String hashOf(Handle handle, long after, long last) {
+        return handle.inTransaction(tx -> {
+            String start = usable(storedHash(tx, after));
+            return tx.select(
+                            "SELECT " + EventRows.COLUMNS
+                                    + " FROM log.events WHERE event_id > ? AND event_id <= ? ORDER BY event_id",
+                            after,
+                            last)
+                    .setFetchSize(1000)
+                    .map((row, context) -> read(row))
+                    .reduce(start, (hash, row) -> {
+                        String next = Chain.next(hash, row.event(), row.payload());
+                        // A wrong stored hash must also change the result.
+                        return next.equals(row.event().chainHash()) ? next : LogHead.EMPTY.chainHash();
+                    });
+        });
+    }
+
+    /** Returns the hash of the empty log if there is no such event. */
+    static String storedHash(Handle handle, long eventId) {
+        return handle.select("SELECT encode(chain_hash, 'hex') FROM log.events WHERE event_id = ?", eventId)
+                .mapTo(String.class)
+                .findOne()
+                .orElse(LogHead.EMPTY.chainHash());
+    }
+
     private static Row read(ResultSet row) throws SQLException {
         long causation = row.getLong(19);
         Long causationId = row.wasNull() ? null : causation;
@@ -108,11 +135,12 @@ final class ChainCheck {
         if (lastId != head.eventId() || !hash.equals(head.chainHash())) {
             differences.add("the log ends at event " + lastId + ", but its head is at " + head.eventId());
         }
-        Map<AggregateKey, Integer> stored = new HashMap<>();
-        tx.createQuery("SELECT aggregate_type, aggregate_id, seq FROM log.aggregates")
-                .map((row, context) -> Map.entry(new AggregateKey(row.getString(1), row.getString(2)), row.getInt(3)))
-                .forEach(entry -> stored.put(entry.getKey(), entry.getValue()));
-        if (!stored.equals(sequences)) {
+        boolean allFound = tx.createQuery("SELECT aggregate_type, aggregate_id, seq FROM log.aggregates")
+                .setFetchSize(1000)
+                .map((row, context) ->
+                        sequences.remove(new AggregateKey(row.getString(1), row.getString(2)), row.getInt(3)))
+                .reduce(true, Boolean::logicalAnd);
+        if (!allFound || !sequences.isEmpty()) {
             differences.add("the aggregate heads do not match their events");
         }
     }

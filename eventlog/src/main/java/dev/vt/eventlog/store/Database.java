@@ -97,7 +97,7 @@ final class Database implements AutoCloseable {
         return e.getShortMessage() + (context == null ? "" : " [" + context.getRawSql() + "]");
     }
 
-    private static String session(String searchPath) {
+    static String session(String searchPath) {
         return "SET ROLE vt_app; SET TIME ZONE 'UTC'; SET search_path TO " + searchPath;
     }
 

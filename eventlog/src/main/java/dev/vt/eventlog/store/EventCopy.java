@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
@@ -46,7 +47,15 @@ final class EventCopy {
 
     /** Returns the events after {@code after}, in order. */
     static List<StoredEvent> page(Handle tx, long after, int limit) {
-        String sql = "COPY (SELECT " + EventRows.COLUMNS + " FROM log.events WHERE event_id > " + after
+        return select(tx, "event_id > " + after, limit);
+    }
+
+    static List<StoredEvent> withIds(Handle tx, long[] ids) {
+        return select(tx, "event_id = ANY(ARRAY" + Arrays.toString(ids) + "::bigint[])", ids.length);
+    }
+
+    private static List<StoredEvent> select(Handle tx, String condition, int limit) {
+        String sql = "COPY (SELECT " + EventRows.COLUMNS + " FROM log.events WHERE " + condition
                 + " ORDER BY event_id LIMIT " + limit + ") TO STDOUT (FORMAT binary)";
         List<StoredEvent> events = new ArrayList<>(limit);
         try {

@@ -217,6 +217,17 @@ public final class EventStore implements AutoCloseable {
         return verify(verifier::verify);
     }
 
+    /**
+     * Verifies a log whose views were just built. Like {@link #verify()}, but for a long log the replay omits obsolete events, and derived views are not
+     * waited for.
+     */
+    public Verification verifyRestored(Duration derivedTimeout) throws InterruptedException {
+        if (!database.views().withHandle(ShortReplay::isLong)) {
+            awaitDerived(events.head(), derivedTimeout);
+        }
+        return verify(verifier::verifyRestored);
+    }
+
     private Verification verify(Supplier<Verification> check) {
         replaying.lock();
         try {

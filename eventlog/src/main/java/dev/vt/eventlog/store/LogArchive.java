@@ -19,6 +19,7 @@ import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
@@ -30,11 +31,14 @@ import org.postgresql.copy.CopyOut;
  * included; they are rebuilt by replay. Blocks the caller's thread.
  *
  * <pre>
+ * BLOCK name                         in a backup store: one line per {@link EventBlock}
  * COPY log.events (event_id, …)      a table and its columns
  * 1⇥2030-01-02 …                     its rows in key order, as PostgreSQL's COPY writes them
  * \.                                 the end of the rows
  * END
  * </pre>
+ *
+ * <p>An archive with blocks has only the events after them, and only the aggregates that are alive.
  */
 public final class LogArchive {
     /**
@@ -87,14 +91,19 @@ public final class LogArchive {
 
     static final String END_OF_ROWS = "\\.";
     static final String END = "END";
+    private static final String BLOCK = "BLOCK ";
+    private static final String NOT_CHECKSUMS = "kind <> '" + ViewChecksums.KIND + "'";
     private static final int MAX_LINE = 32 << 20;
 
     private LogArchive() {}
 
     /** Writes an archive from one database snapshot. The server may keep running. */
     public static Contents write(PostgresAddress from, OutputStream to) throws IOException {
-        try (Connection connection = snapshot(from)) {
-            return write(connection, to);
+        Optional<String> checksums = ViewChecksums.archiveRow(from);
+        try (Connection connection = snapshot(from);
+                Statement sql = connection.createStatement()) {
+            write(connection, List.of(), checksums, to);
+            return contents(sql, 0);
         } catch (SQLException e) {
             throw new EventStoreException("could not read the log for an archive", e);
         }
@@ -108,19 +117,36 @@ public final class LogArchive {
         return connection;
     }
 
-    static Contents write(Connection snapshot, OutputStream to) throws SQLException, IOException {
+    static void write(Connection snapshot, List<EventBlock> blocks, Optional<String> checksums, OutputStream to)
+            throws SQLException, IOException {
+        for (EventBlock block : blocks) {
+            line(to, BLOCK + block.name());
+        }
+        Map<Table, String> conditions = Map.of(
+                EVENTS,
+                        blocks.isEmpty()
+                                ? "TRUE"
+                                : "event_id > " + blocks.getLast().last(),
+                AGGREGATES, blocks.isEmpty() ? "TRUE" : "alive",
+                SIDE_RECORDS, NOT_CHECKSUMS);
         for (Table table : TABLES) {
-            writeRows(snapshot, table, "TRUE", to);
+            line(to, table.header());
+            if (table.equals(SIDE_RECORDS) && checksums.isPresent()) {
+                line(to, checksums.get());
+            }
+            copyOut(snapshot, table, conditions.getOrDefault(table, "TRUE"), to);
         }
         line(to, END);
-        try (Statement sql = snapshot.createStatement()) {
-            return contents(sql, 0);
-        }
     }
 
     static void writeRows(Connection snapshot, Table table, String condition, OutputStream to)
             throws SQLException, IOException {
         line(to, table.header());
+        copyOut(snapshot, table, condition, to);
+    }
+
+    private static void copyOut(Connection snapshot, Table table, String condition, OutputStream to)
+            throws SQLException, IOException {
         CopyOut copy = copies(snapshot)
                 .copyOut("COPY (SELECT " + table.columns() + " FROM log." + table.name() + " WHERE " + condition
                         + " ORDER BY " + table.order() + ") TO STDOUT");
@@ -144,10 +170,12 @@ public final class LogArchive {
      * @throws IOException if the stream is truncated or is not an archive
      */
     public static Contents read(PostgresAddress into, InputStream from, long toEvent) throws IOException {
-        return read(into, from, toEvent, connection -> {});
+        return read(into, from, EventBlock.Source.NONE, toEvent, connection -> {});
     }
 
-    static Contents read(PostgresAddress into, InputStream from, long toEvent, Continuation then) throws IOException {
+    static Contents read(
+            PostgresAddress into, InputStream from, EventBlock.Source blocks, long toEvent, Continuation then)
+            throws IOException {
         Database.open(into, 1).close();
         try (Connection connection = open(into);
                 Statement sql = connection.createStatement()) {
@@ -161,10 +189,15 @@ public final class LogArchive {
                 throw new NotEmptyException();
             }
             sql.execute("DELETE FROM log.log_head");
-            for (Table table : TABLES) {
+            boolean hasBlocks = readEvents(connection, from, blocks, toEvent);
+            for (Table table : TABLES.subList(1, TABLES.size())) {
                 readRows(connection, table, "log." + table.name(), from, toEvent);
             }
             expect(from, END);
+            sql.execute("ANALYZE log.events");
+            if (hasBlocks) {
+                addEndedAggregates(sql);
+            }
             then.apply(connection);
             long archivedTo = number(sql, "SELECT event_id FROM log.log_head");
             if (archivedTo > toEvent) {
@@ -178,6 +211,28 @@ public final class LogArchive {
         }
     }
 
+    /** Returns whether the archive has blocks. */
+    private static boolean readEvents(Connection connection, InputStream from, EventBlock.Source blocks, long toEvent)
+            throws SQLException, IOException {
+        String line = text(readLine(from));
+        boolean hasBlocks = line.startsWith(BLOCK);
+        for (; line.startsWith(BLOCK); line = text(readLine(from))) {
+            EventBlock.read(connection, blocks, line.substring(BLOCK.length()), toEvent);
+        }
+        requireLine(line, EVENTS.header());
+        copyIn(connection, EVENTS, "log.events", from, toEvent);
+        return hasBlocks;
+    }
+
+    private static void addEndedAggregates(Statement sql) throws SQLException {
+        sql.execute("""
+                INSERT INTO log.aggregates (aggregate_type, aggregate_id, seq, alive, org_id, project_id, app_id, env_id)
+                SELECT aggregate_type, aggregate_id,
+                       (SELECT max(aggregate_seq) FROM log.events e WHERE e.aggregate_id = f.aggregate_id AND e.aggregate_type = f.aggregate_type),
+                       false, org_id, project_id, app_id, env_id
+                FROM log.events f WHERE aggregate_seq = 1 ON CONFLICT DO NOTHING""");
+    }
+
     private static Connection open(PostgresAddress address) throws SQLException {
         Connection connection = address.dataSource().getConnection();
         try (Statement sql = connection.createStatement()) {
@@ -188,7 +243,11 @@ public final class LogArchive {
     }
 
     static void expect(InputStream from, String line) throws IOException {
-        if (!line.equals(text(readLine(from)))) {
+        requireLine(text(readLine(from)), line);
+    }
+
+    private static void requireLine(String found, String line) throws IOException {
+        if (!line.equals(found)) {
             throw new IOException("the archive is truncated or out of order: expected " + line);
         }
     }
@@ -197,6 +256,11 @@ public final class LogArchive {
     static void readRows(Connection connection, Table table, String target, InputStream from, long toEvent)
             throws SQLException, IOException {
         expect(from, table.header());
+        copyIn(connection, table, target, from, toEvent);
+    }
+
+    private static void copyIn(Connection connection, Table table, String target, InputStream from, long toEvent)
+            throws SQLException, IOException {
         CopyIn copy = copies(connection).copyIn("COPY " + target + " (" + table.columns() + ") FROM STDIN");
         try {
             for (byte[] row = readLine(from); ; row = readLine(from)) {
@@ -295,7 +359,7 @@ public final class LogArchive {
     private static Contents contents(Statement sql, long archivedTo) throws SQLException {
         try (ResultSet row =
                 sql.executeQuery("SELECT event_id, encode(chain_hash, 'hex'), (SELECT count(*) FROM log.events),"
-                        + " (SELECT count(*) FROM log.side_records) FROM log.log_head")) {
+                        + " (SELECT count(*) FROM log.side_records WHERE " + NOT_CHECKSUMS + ") FROM log.log_head")) {
             row.next();
             return new Contents(
                     row.getLong(1),

@@ -71,10 +71,15 @@ public final class LogSegments {
         InputStream open() throws IOException;
     }
 
-    /** Writes a {@link LogArchive}. */
-    public static Mark writeArchive(PostgresAddress from, OutputStream to) throws IOException {
+    /**
+     * Writes a {@link LogArchive}.
+     *
+     * @param blocks the first blocks of this log, which the caller has stored
+     */
+    public static Mark writeArchive(PostgresAddress from, List<EventBlock> blocks, OutputStream to) throws IOException {
+        Optional<String> checksums = ViewChecksums.archiveRow(from);
         try (Connection snapshot = LogArchive.snapshot(from)) {
-            LogArchive.write(snapshot, to);
+            LogArchive.write(snapshot, blocks, checksums, to);
             return mark(snapshot);
         } catch (SQLException e) {
             throw new EventStoreException("could not read the log for an archive", e);
@@ -165,10 +170,12 @@ public final class LogSegments {
                 .one();
     }
 
-    /** Returns when the log was last restored. It scans all events. */
-    public static Optional<Instant> lastRestore(Handle handle) {
-        return handle.createQuery(
-                        "SELECT occurred_at FROM log.events WHERE event_type = :type ORDER BY event_id DESC LIMIT 1")
+    /** Returns when the log was last restored. */
+    public static Optional<Instant> lastRestore(Handle handle, String clusterId) {
+        return handle.createQuery("""
+                        WITH of_cluster AS MATERIALIZED (SELECT event_id, event_type, occurred_at FROM log.events WHERE aggregate_id = :cluster)
+                        SELECT occurred_at FROM of_cluster WHERE event_type = :type ORDER BY event_id DESC LIMIT 1""")
+                .bind("cluster", clusterId)
                 .bind("type", LogRecovery.EVENT)
                 .map((row, context) -> row.getObject(1, OffsetDateTime.class).toInstant())
                 .findOne();
@@ -180,8 +187,9 @@ public final class LogSegments {
      * @throws IOException also if a segment does not continue the one before it
      */
     public static LogArchive.Contents read(
-            PostgresAddress into, InputStream archive, List<Source> segments, long toEvent) throws IOException {
-        return LogArchive.read(into, archive, toEvent, connection -> {
+            PostgresAddress into, InputStream archive, EventBlock.Source blocks, List<Source> segments, long toEvent)
+            throws IOException {
+        return LogArchive.read(into, archive, blocks, toEvent, connection -> {
             try (Statement sql = connection.createStatement()) {
                 for (Table table : List.of(HEAD, AGGREGATES, CLAIMS, SIDE_RECORDS)) {
                     sql.execute("CREATE TEMPORARY TABLE changed_" + table.name() + " ON COMMIT DROP AS SELECT "

@@ -1,5 +1,6 @@
 package dev.vt.eventlog.store;
 
+import dev.vt.eventlog.ApplyHaltedException;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.ProjectionSet;
@@ -10,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.HandleConsumer;
@@ -28,7 +30,8 @@ final class ViewBuilder {
     /** Shadow tables are filled without a lock until they are this close to the head. */
     private static final int CLOSE_ENOUGH = 2000;
 
-    private static final int EVENTS_PER_TRANSACTION = 10_000;
+    /** Each update of a row is slower than the one before it in the same transaction, and some rows change with every instance. */
+    private static final int EVENTS_PER_TRANSACTION = 1000;
 
     private static final int SWAP_ATTEMPTS = 30;
     private static final String LOCK_NOT_AVAILABLE = "55P03";
@@ -50,10 +53,21 @@ final class ViewBuilder {
         Map<String, Checkpoint> core = checkpoints(handle, "core");
         Map<String, Checkpoint> derived = checkpoints(handle, "derived");
         if (!sameCode(core, projections.core())) {
-            rebuildCore();
+            rebuildCore(ShortReplay.isLong(handle) ? ViewChecksums.find(handle).orElse(null) : null);
         }
         for (Projection projection : projections.derived()) {
-            if (!sameCode(derived.get(projection.name()), projection)) {
+            if (sameCode(derived.get(projection.name()), projection)) {
+                continue;
+            }
+            if (projection.fillsInBackground()
+                    && !derived.containsKey(projection.name())
+                    && ShortReplay.isLong(handle)) {
+                handle.useTransaction(tx -> {
+                    dropTables(tx, tableNames(projection));
+                    Replay.createTables(tx, List.of(projection));
+                    storeCheckpoint(tx, projection, "derived", 0);
+                });
+            } else {
                 rebuildDerived(projection);
             }
         }
@@ -73,17 +87,26 @@ final class ViewBuilder {
 
     /** Rebuilds all core views while the old ones serve; appends wait only for the last events and the swap. */
     void rebuildCore() {
+        rebuildCore(null);
+    }
+
+    /** @param expected allows a {@link ShortReplay} up to its event */
+    private void rebuildCore(@Nullable ViewChecksums expected) {
         String shadow = "shadow_core";
         try (Handle handle = database.connect(shadow)) {
-            freshSchema(handle, shadow);
-            handle.useTransaction(tx -> Replay.createTables(tx, projections.core()));
             Replay replay = new Replay(schemas, projections.core());
-            long done = catchUp(handle, replay);
+            long start = expected != null && replayShort(handle, shadow, replay, expected) ? expected.eventId() : 0;
+            if (start == 0) {
+                createCore(handle, shadow);
+            }
+            long done = catchUp(handle, replay, start);
             swap(handle, tx -> {
                 LogHead head = LogHead.lock(tx);
                 replay.run(tx, done, head.eventId());
                 checkpoints(tx, "core").values().forEach(old -> dropTables(tx, old.tables()));
-                tx.execute("DELETE FROM log.checkpoints WHERE kind = 'core'");
+                if (tx.execute("DELETE FROM log.checkpoints WHERE kind = 'core'") == 0) {
+                    tx.execute("DELETE FROM log.side_records WHERE kind = ?", ViewChecksums.KIND);
+                }
                 for (Projection projection : projections.core()) {
                     moveIn(tx, shadow, projection);
                     storeCheckpoint(tx, projection, "core", head.eventId());
@@ -94,6 +117,40 @@ final class ViewBuilder {
         }
     }
 
+    private void createCore(Handle handle, String shadow) {
+        freshSchema(handle, shadow);
+        handle.useTransaction(tx -> Replay.createTables(tx, projections.core()));
+    }
+
+    /** Returns whether the shadow schema now has the expected views. */
+    private boolean replayShort(Handle handle, String shadow, Replay replay, ViewChecksums expected) {
+        Optional<ShortReplay> events =
+                handle.inTransaction(tx -> ShortReplay.upTo(tx, projections.core(), expected.eventId()));
+        if (events.isEmpty()) {
+            return false;
+        }
+        log.info(
+                "rebuilding core views without obsolete events remaining={}",
+                events.get().size());
+        createCore(handle, shadow);
+        try {
+            replayInSteps(handle, replay, 0, expected.eventId(), events.get());
+        } catch (ApplyHaltedException e) {
+            log.warn("cannot omit obsolete events, replaying every event", e);
+            return false;
+        }
+        List<String> differences = expected.differences(
+                handle,
+                shadow,
+                projections.core().stream()
+                        .flatMap(each -> tableNames(each).stream())
+                        .toList());
+        if (!differences.isEmpty()) {
+            log.info("existing columns have changed, replaying every event columns={}", differences);
+        }
+        return differences.isEmpty();
+    }
+
     /** Rebuilds one derived view while the old one serves. Its follower waits on the checkpoint's row during the swap. */
     void rebuildDerived(Projection projection) {
         String shadow = "shadow_" + projection.name();
@@ -101,7 +158,7 @@ final class ViewBuilder {
             freshSchema(handle, shadow);
             handle.useTransaction(tx -> Replay.createTables(tx, List.of(projection)));
             Replay replay = new Replay(schemas, List.of(projection));
-            long done = catchUp(handle, replay);
+            long done = catchUp(handle, replay, 0);
             swap(handle, tx -> {
                 Checkpoint old = tx.createQuery("SELECT projection, code_version, tables, last_event_id"
                                 + " FROM log.checkpoints WHERE projection = ? FOR UPDATE")
@@ -149,8 +206,8 @@ final class ViewBuilder {
      * Replays without a lock for as long as that gains on the head. The swap replays the rest while it blocks appends,
      * which matters if appends are faster than replay.
      */
-    private long catchUp(Handle handle, Replay replay) {
-        long done = 0;
+    private long catchUp(Handle handle, Replay replay, long start) {
+        long done = start;
         long gap = Long.MAX_VALUE;
         while (true) {
             long from = done;
@@ -160,18 +217,22 @@ final class ViewBuilder {
             }
             gap = head - from;
             try (ReadAhead pages = new ReadAhead(database, head)) {
-                for (long to = from; to < head; ) {
-                    long start = to;
-                    to = ViewWrites.withPreciseErrors(
-                            handle,
-                            () -> handle.inTransaction(tx -> {
-                                // The swap's synchronous commit also flushes everything written before it.
-                                tx.execute("SET LOCAL synchronous_commit = off");
-                                return replay.run(tx, start, head, EVENTS_PER_TRANSACTION, pages);
-                            }));
-                }
+                replayInSteps(handle, replay, from, head, pages);
             }
             done = head;
+        }
+    }
+
+    private static void replayInSteps(Handle handle, Replay replay, long after, long last, Replay.Pages pages) {
+        for (long done = after; done < last; ) {
+            long start = done;
+            done = ViewWrites.withPreciseErrors(
+                    handle,
+                    () -> handle.inTransaction(tx -> {
+                        // The swap's synchronous commit also flushes everything written before it.
+                        tx.execute("SET LOCAL synchronous_commit = off");
+                        return replay.run(tx, start, last, EVENTS_PER_TRANSACTION, pages);
+                    }));
         }
     }
 

@@ -88,6 +88,11 @@ final class MeteringProjection implements Projection {
     }
 
     @Override
+    public boolean fillsInBackground() {
+        return true;
+    }
+
+    @Override
     public boolean handles(String eventType) {
         return NAMING.contains(eventType) || RULES.containsKey(eventType);
     }

@@ -96,7 +96,7 @@ public final class BackupFile {
             byte[] fileKey = key.unwrap(header.path("key"), id)
                     .orElseThrow(() -> new BackupFormatException("the backup is encrypted with a "
                             + header.at("/key/kind").asText().replace('_', ' ')));
-            return new GZIPInputStream(new Opened(in, fileKey, id), 64 << 10);
+            return new BufferedInputStream(new GZIPInputStream(new Opened(in, fileKey, id), 64 << 10));
         } catch (IllegalArgumentException | EOFException e) {
             in.close();
             throw new BackupFormatException(file + " is not a backup", e);

@@ -66,7 +66,7 @@ public record Chain(Id id, List<Piece> pieces, boolean broken, List<String> keys
     }
 
     /** An archive or a segment. */
-    public record Piece(String key, long lastEventId, Instant storedAt) {}
+    public record Piece(String key, long lastEventId, Instant storedAt, String masterKeyId) {}
 
     /** Returns the chains among the objects of one cluster, oldest first. */
     static List<Chain> of(List<ObjectStore.Entry> sorted) {
@@ -95,7 +95,7 @@ public record Chain(Id id, List<Piece> pieces, boolean broken, List<String> keys
             if (name.matches()) {
                 numbered.put(
                         Integer.parseInt(name.group(1)),
-                        new Piece(entry.key(), Long.parseLong(name.group(2)), entry.modified()));
+                        new Piece(entry.key(), Long.parseLong(name.group(2)), entry.modified(), id.masterKeyId()));
             }
         }
         List<Piece> pieces = Stream.iterate(0, numbered::containsKey, number -> number + 1)

@@ -2,20 +2,24 @@ package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.eventlog.apply.LogHead;
 import dev.vt.eventlog.postgres.PostgresAddress;
+import dev.vt.eventlog.store.EventBlock;
 import dev.vt.eventlog.store.LogSegments;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes one chain: its archive on creation, then its segments. Used by one thread. */
-final class ChainWriter {
+public final class ChainWriter {
     private static final Logger log = LoggerFactory.getLogger(ChainWriter.class);
 
     private final SealedObjects objects;
     private final PostgresAddress database;
     private final Chain.Id id;
+    private final BlockShipper shipper;
+    private final List<EventBlock> blocks;
     private LogSegments.Mark stored;
     private int pieces;
 
@@ -24,13 +28,17 @@ final class ChainWriter {
 
     private Instant storedAt;
 
-    ChainWriter(SealedObjects objects, PostgresAddress database, Chain.Id id) throws IOException {
+    /** @param withBlocks whether the archive refers to shared blocks, instead of containing all events */
+    public ChainWriter(SealedObjects objects, PostgresAddress database, Chain.Id id, boolean withBlocks)
+            throws IOException {
         this.objects = objects;
         this.database = database;
         this.id = id;
+        this.shipper = new BlockShipper(objects, id.masterKeyId());
+        this.blocks = withBlocks ? shipper.ship(database, id.startedAt()) : List.of();
         LogSegments.Mark[] reached = new LogSegments.Mark[1];
         objects.put(
-                out -> reached[0] = LogSegments.writeArchive(database, out),
+                out -> reached[0] = LogSegments.writeArchive(database, blocks, out),
                 () -> Optional.of(id.key(objects.root(), 0, reached[0].head())));
         this.stored = reached[0];
         this.pieces = 1;
@@ -59,9 +67,9 @@ final class ChainWriter {
         return head.appliedIndex() > examinedBatch;
     }
 
-    /** Returns false if the store has lost the archive, for example because it was emptied or mounted again. */
+    /** Returns false if the store has lost the archive or one of its blocks, for example because it was emptied or mounted again. */
     boolean hasArchive() throws IOException {
-        return !objects.store().list(id.directory(objects.root()) + "00000000-").isEmpty();
+        return !objects.store().list(id.directory(objects.root()) + "00000000-").isEmpty() && shipper.areStored(blocks);
     }
 
     /** Stores the changes since the last piece, if there are any. */

@@ -1,6 +1,7 @@
 package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.control.cluster.backup.BackupFile;
+import dev.vt.control.cluster.backup.BackupFormatException;
 import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /** The objects of one cluster in a store, encrypted with the master key. They pass through a local file. Used by one thread. */
-final class SealedObjects {
+public final class SealedObjects {
     static final String TOP = "control-plane/";
 
     /** Keeps each upload short, so that a large image does not delay the log. */
@@ -31,7 +32,7 @@ final class SealedObjects {
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
 
-    SealedObjects(ObjectStore store, String clusterId, KeyWrapper keys, Path dataDir, Clock clock) {
+    public SealedObjects(ObjectStore store, String clusterId, KeyWrapper keys, Path dataDir, Clock clock) {
         this.store = store;
         this.root = TOP + clusterId + "/";
         this.key = new BackupKey.Master(keys);
@@ -50,6 +51,14 @@ final class SealedObjects {
 
     List<Chain> chains() throws IOException {
         return Chain.of(store.list(root + "log/"));
+    }
+
+    String blocks() {
+        return root + "events/";
+    }
+
+    String block(String masterKeyId, String name) {
+        return blocks() + masterKeyId + "/" + name + ".vtbackup";
     }
 
     String images() {
@@ -75,6 +84,11 @@ final class SealedObjects {
         } finally {
             Files.deleteIfExists(staged);
         }
+    }
+
+    /** Like {@link #open}, for an object that must exist. */
+    InputStream require(String object) throws IOException {
+        return open(object).orElseThrow(() -> new BackupFormatException("it is no longer in the store"));
     }
 
     /** Returns the decrypted content; empty if there is no such object. */

@@ -2,6 +2,7 @@ package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.api.node.BackupStore;
 import dev.vt.control.cluster.config.section.BackupSection;
+import dev.vt.control.cluster.metadata.Cluster;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
@@ -34,6 +35,9 @@ final class ShippingReconciler implements Reconciler {
 
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+
+    /** Versions below this feature level cannot restore an archive with blocks. */
+    private static final int BLOCKS_LEVEL = 6;
 
     /** A change in any of these starts a new chain. */
     private record Destination(BackupStore store, long leaderEpoch, String masterKeyId) {}
@@ -148,15 +152,19 @@ final class ShippingReconciler implements Reconciler {
         end();
         ObjectStore store = ObjectStore.of(destination.store(), clock);
         try {
-            SealedObjects objects = new SealedObjects(
-                    store, new Clusters(state).require().id(), wiring.keys(), wiring.dataDir(), clock);
+            Cluster cluster = new Clusters(state).require();
+            SealedObjects objects = new SealedObjects(store, cluster.id(), wiring.keys(), wiring.dataDir(), clock);
             // First, because it finds an unreachable store before the whole log is read.
             ImageShipper images = new ImageShipper(objects, wiring.images(), destination.masterKeyId(), clock);
-            Instant history =
-                    state.read(LogSegments::lastRestore).orElse(Instant.EPOCH).truncatedTo(ChronoUnit.MILLIS);
+            Instant history = state.read(handle -> LogSegments.lastRestore(handle, cluster.id()))
+                    .orElse(Instant.EPOCH)
+                    .truncatedTo(ChronoUnit.MILLIS);
             Chain.Id id = new Chain.Id(history, state.head(), now, destination.masterKeyId());
-            Session started =
-                    new Session(destination, objects, new ChainWriter(objects, wiring.database(), id), images);
+            Session started = new Session(
+                    destination,
+                    objects,
+                    new ChainWriter(objects, wiring.database(), id, cluster.featureLevel() >= BLOCKS_LEVEL),
+                    images);
             session = started;
             retentionPlanned = false;
             toDelete.clear();
@@ -195,10 +203,11 @@ final class ShippingReconciler implements Reconciler {
                         wiring.config().get().fullEvery());
                 // Newest object first, so that a partly deleted chain stays readable.
                 expired.forEach(chain -> toDelete.addAll(chain.keys().reversed()));
-                toDelete.addAll(current.images()
-                        .expired(all.stream()
-                                .filter(chain -> !expired.contains(chain))
-                                .toList()));
+                List<Chain> retained =
+                        all.stream().filter(chain -> !expired.contains(chain)).toList();
+                toDelete.addAll(current.images().expired(retained));
+                toDelete.addAll(
+                        BlockShipper.expired(current.objects(), current.chain().id(), retained));
             }
             long deadline = System.nanoTime() + PERIOD.toNanos();
             int deleted = 0;

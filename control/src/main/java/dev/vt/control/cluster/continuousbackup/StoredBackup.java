@@ -4,11 +4,13 @@ import dev.vt.control.cluster.backup.BackupFormatException;
 import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.eventlog.postgres.PostgresAddress;
+import dev.vt.eventlog.store.EventBlock;
 import dev.vt.eventlog.store.LogArchive;
 import dev.vt.eventlog.store.LogSegments;
 import dev.vt.images.registry.BlobRef;
 import dev.vt.images.registry.RegistryStore;
 import dev.vt.kernel.Digests;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -86,11 +88,13 @@ public final class StoredBackup {
         List<LogSegments.Source> segments = IntStream.range(1, pieces.size())
                 .<LogSegments.Source>mapToObj(number -> () -> {
                     current[0] = number;
-                    return open(pieces.get(number));
+                    return objects.require(pieces.get(number).key());
                 })
                 .toList();
-        try (InputStream archive = open(pieces.getFirst())) {
-            return LogSegments.read(into, archive, segments, toEvent);
+        EventBlock.Source blocks =
+                name -> openBlock(objects.block(pieces.getFirst().masterKeyId(), name));
+        try (InputStream archive = objects.require(pieces.getFirst().key())) {
+            return LogSegments.read(into, archive, blocks, segments, toEvent);
         } catch (BackupFormatException e) {
             throw new BackupFormatException(
                     "cannot read " + pieces.get(current[0]).key() + ": " + e.getMessage()
@@ -99,8 +103,26 @@ public final class StoredBackup {
         }
     }
 
-    private InputStream open(Chain.Piece piece) throws IOException {
-        return objects.open(piece.key()).orElseThrow(() -> new BackupFormatException("it is no longer in the store"));
+    /** Opens a block so that errors name it. */
+    private InputStream openBlock(String key) throws IOException {
+        try {
+            return new FilterInputStream(objects.require(key)) {
+                @Override
+                public int read(byte[] into, int offset, int length) throws IOException {
+                    try {
+                        return super.read(into, offset, length);
+                    } catch (BackupFormatException e) {
+                        throw inBlock(key, e);
+                    }
+                }
+            };
+        } catch (BackupFormatException e) {
+            throw inBlock(key, e);
+        }
+    }
+
+    private static BackupFormatException inBlock(String key, BackupFormatException cause) {
+        return new BackupFormatException("block " + key + ": " + cause.getMessage(), cause);
     }
 
     /** Copies a blob into the registry. Returns false if the store has no complete and intact copy. */

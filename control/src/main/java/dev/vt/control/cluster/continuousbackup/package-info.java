@@ -3,6 +3,7 @@
  *
  * <pre>
  * control-plane/CLUSTER/log/CHAIN/NUMBER-BATCH-EVENT.vtbackup   number 0 is a full archive; each further one is a segment
+ * control-plane/CLUSTER/events/KEY/AFTER-LAST-HASH.vtbackup     a block of old events, which the archives share
  * control-plane/CLUSTER/images/KEY/DIGEST.PART                  a blob of the built-in registry, in parts
  * </pre>
  *

@@ -8,6 +8,7 @@ import dev.vt.kernel.CanonicalJson;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
@@ -49,6 +50,33 @@ final class TaskProjection implements Projection {
               last_event_id bigint NOT NULL,
               PRIMARY KEY (env_id, process_type)
             )""";
+
+    /**
+     * A pruned task leaves only values that the next similar task overwrites: the time that its schedule has handled, the next address of its node, and the
+     * last event of its schedule, group, node and quotas. It is therefore obsolete, with its instance, once a similar task has run completely after it.
+     */
+    private static final String OBSOLETE =
+            """
+            WITH runs AS (
+              SELECT aggregate_id AS task_id, min(env_id) AS env_id, min(event_id) AS created, max(event_id) AS pruned,
+                     min(concat_ws(' ', %s, %s, strpos(payload, '"scheduled_for":"') > 0)) FILTER (WHERE event_type = 'task.created') AS origin,
+                     min(%s) FILTER (WHERE event_type = 'task.started') AS node_id,
+                     min(%s) FILTER (WHERE event_type = 'task.pruned') AS instance_id
+              FROM log.events WHERE event_id <= :last AND event_type IN ('task.created', 'task.started', 'task.pruned')
+              GROUP BY aggregate_id HAVING bool_or(event_type = 'task.pruned'))
+            SELECT unnest(array_remove(ARRAY[task_id, instance_id], ''))
+            FROM (SELECT *, max(created) OVER (PARTITION BY env_id, origin, node_id) AS newest FROM runs) AS ranked
+            WHERE pruned < newest""".formatted(member("process_type"), member("kind"), member("node_id"), member("instance_id"));
+
+    /** Extracts a name or an id from the canonical payload. PostgreSQL's JSON parser is slower, and refuses a NUL in any member. */
+    private static String member(String name) {
+        return "split_part(split_part(payload, '\"" + name + "\":\"', 2), '\"', 1)";
+    }
+
+    @Override
+    public Optional<String> obsoleteAggregates() {
+        return Optional.of(OBSOLETE);
+    }
 
     @Override
     public String name() {
