@@ -84,9 +84,8 @@ record RecoveredCluster(long lastEventId, Verification verification) {
             if (!(result instanceof AppendResult.Applied)) {
                 throw new IllegalStateException("cannot append to the recovered log: " + result);
             }
-            store.store().awaitDerived(store.head(), DERIVED_VIEW_TIMEOUT);
             then.accept(store);
-            return new RecoveredCluster(last, store.store().verify());
+            return new RecoveredCluster(last, store.store().verifyRestored(DERIVED_VIEW_TIMEOUT));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
