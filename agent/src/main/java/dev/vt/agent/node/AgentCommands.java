@@ -136,6 +136,16 @@ public final class AgentCommands {
             throws IOException, InterruptedException {
         prepareDirectories(options);
         Files.deleteIfExists(DriverReport.file(options.runDir()));
+        if (options.hasNetwork()) {
+            HostOwner.claim(options.runDir(), identity, previous -> {
+                log.warn(
+                        "stopping the VMs and removing the network of this machine's previous identity node={}",
+                        previous.nodeId());
+                try (VmDrivers old = NodeDrivers.open(options)) {
+                    stopVms(old, options, previous);
+                }
+            });
+        }
         VmDrivers drivers = NodeDrivers.open(options);
         Path cacheDir = options.dataDir().resolve("images");
         Files.createDirectories(cacheDir);

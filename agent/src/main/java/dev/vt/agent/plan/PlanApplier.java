@@ -123,9 +123,10 @@ public final class PlanApplier {
         saved.map(NodePlan::pools).ifPresent(planned -> pools.accept(planned.created()));
     }
 
-    /** Applies the saved plan, if there is one. Called once, before {@link #run}. */
+    /** Applies the saved plan, unless it is from before a new enrollment. Called once, before {@link #run}. */
     public void loadSaved() {
-        Optional<PlanDocument> saved = StateFiles.read(file, PlanDocument::parse);
+        Optional<PlanDocument> saved = StateFiles.read(file, PlanDocument::parse)
+                .filter(document -> document.plan().nodeId().equals(nodeId));
         saved.ifPresent(document -> {
             log.info(
                     "saved plan applied plan={} cursor={}",

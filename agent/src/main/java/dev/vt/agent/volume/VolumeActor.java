@@ -44,6 +44,7 @@ final class VolumeActor {
     private final VolumeConversion conversion;
     private final VolumeGrowth growth;
     private boolean named = true;
+    private boolean everDesired;
     /**
      * When to retry a failed create, lookup or delete; {@link Instant#MAX} if none has failed. A new plan retries
      * immediately.
@@ -328,9 +329,15 @@ final class VolumeActor {
         if (desire.volume().generation() < known.planned().generation()) {
             return;
         }
+        boolean returned = !(named && everDesired)
+                && desire.volume().generation() > known.planned().generation();
+        everDesired = true;
         named = true;
         resetBackoff();
-        if (!desire.volume().equals(known.planned())) {
+        if (returned && desire.volume().desired() == Desired.PRESENT && known.hasExisted()) {
+            // An adoption resets the status on the servers, also if this machine already had the volume.
+            save(known.withPlanned(desire.volume()).withReason(known.reason(), known.detail()));
+        } else if (!desire.volume().equals(known.planned())) {
             persist(known.withPlanned(desire.volume()));
         }
         jobs.desire(desire.jobs());

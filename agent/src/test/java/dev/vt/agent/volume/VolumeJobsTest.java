@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.vt.agent.actor.Timeline;
+import dev.vt.agent.state.StateFiles;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.FakeServer;
 import dev.vt.agent.testing.SimNode;
@@ -118,6 +119,40 @@ class VolumeJobsTest {
             copy.setLength(SIZE);
         }
         assertThat(server.awaitVolume(B, "available", PATIENCE).getSizeBytes()).isEqualTo(SIZE);
+    }
+
+    @Test
+    void aVolumeThatThisMachineAlreadyHasIsReportedAfterItsAdoption() throws Exception {
+        node.start();
+        makeVolume();
+        server.send(Workloads.plan(
+                Workloads.NODE, ++cursor, true, List.of(planned(B, Desired.CREATE, List.of())), List.of()));
+        server.awaitVolume(B, "available", PATIENCE);
+        server.volumes.clear();
+        plan(List.of(), List.of());
+        assertThat(server.awaitVolume(A, "available", PATIENCE).getSizeBytes()).isEqualTo(SIZE);
+    }
+
+    @Test
+    void aVolumeAdoptedBeforeTheFirstStartWithANewIdentityIsReported() throws Exception {
+        node.start();
+        makeVolume();
+        Path record = node.dataDir.resolve("objects/volume/" + A + ".json");
+        Await.until(
+                "the acknowledgement",
+                () -> StateFiles.read(record, Json::parse)
+                        .orElseThrow()
+                        .path("acknowledged")
+                        .asBoolean());
+        node.killAgent();
+        Path saved = node.dataDir.resolve("plan.json");
+        Files.writeString(saved, Files.readString(saved).replace(Workloads.NODE, "node_" + "7".repeat(26)));
+        server.volumes.clear();
+        server.hellos.clear();
+        node.start();
+        Await.until("the new link", PATIENCE, () -> !server.hellos.isEmpty());
+        plan(List.of(), List.of());
+        assertThat(server.awaitVolume(A, "available", PATIENCE).getSizeBytes()).isEqualTo(SIZE);
     }
 
     private void brought(String id, String uuid) {
