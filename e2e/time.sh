@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# The servers' clocks jump by a year and back; then the whole cluster is off for 400 days. libfaketime shifts single processes, never the machine.
+# The servers' clocks jump by a year and back; the whole cluster is off for 400 days; then it starts with wrong clocks, which are corrected.
+# libfaketime shifts single processes, never the machine.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source e2e/lib/lab.sh
@@ -15,7 +16,7 @@ image=$registry/dev/hello:1
 PATH=$home/shifted:$PWD:$PATH
 vt_program=vt
 
-all_steps() { printf '%s\n' up deploy jump off_400_days own_machine other_machine; }
+all_steps() { printf '%s\n' up deploy jump off_400_days own_machine other_machine confirm wrong_start corrected accept_wrong_time repair recovered; }
 
 # wrap PROGRAM: servers read their offset from the file offset.server, and everything else from offset.other.
 wrap() {
@@ -138,6 +139,61 @@ step_other_machine() {
   expect_equal "$(machine_ids)" "$(<"$home/machines")" 'the nodes and edges'
   expect_within 180 nothing_fails
   show 0 cluster doctor
+}
+
+step_confirm() {
+  expect_within 60 clocks_are warn
+  show 0 cluster confirm-time --yes
+  expect_within 60 clocks_are ok
+  cp "$home/api-header" "$home/earlier-header"
+}
+
+# restart_servers OFFSET: the agents and edges keep running, and their clocks jump.
+restart_servers() {
+  local n
+  for n in "${servers[@]}"; do stop_role KILL "$(server_name "$n")"; done
+  shift_clocks "$1" server other
+  for n in "${servers[@]}"; do start_raft_server "$n"; done
+  expect_within 300 serves
+}
+
+findings() { api /v1/cluster/doctor | jq -r '.items[].text'; }
+has_event() { api "/v1/cluster/events?type=$1" | jq -e '.items != []' >/dev/null; }
+
+step_wrong_start() {
+  restart_servers +800d
+  expect_within 300 sign_in_again
+  expect_within 60 prints 'nothing more is deleted by age' findings
+}
+
+step_corrected() {
+  restart_servers +400d
+  cp "$home/earlier-header" "$home/api-header"
+  expect_within 300 has_event clock.rewound
+  expect_within 120 clocks_are ok
+}
+
+step_accept_wrong_time() {
+  step_wrong_start
+  show 0 cluster confirm-time --yes
+}
+
+step_repair() {
+  local created name=repaired-$RANDOM
+  restart_servers +400d
+  expect_within 300 sign_in_again
+  expect_within 60 prints 'the event log is dated' findings
+  show 0 cluster confirm-time --yes
+  expect_within 120 clocks_are ok
+  show 0 projects create "$name"
+  created=$(operator projects describe "$name" --json | jq -er .item.created_at)
+  [ "$(date -d "$created" +%s)" -le "$(date -d '+401 days' +%s)" ] || fail "a new project is dated $created"
+}
+
+step_recovered() {
+  expect_within 300 is_online node-1
+  expect_within 300 visit 1
+  expect_equal "$(in_app cat /data/file)" 'written once' 'the file on the volume'
 }
 
 run_steps time "$@"

@@ -229,6 +229,10 @@ final class ClusterGoldens extends GoldenCases {
                 {"server_id":"srv_1","ignored_members":0,"rejected_datagrams":0,"items":[
                 {"id":"srv_1","name":"first","kind":"server","state":"alive","address":"192.0.2.1:7403","version":"0.1.0"},
                 {"id":"node_1","name":"one","kind":"node","state":"unknown"}]}"""));
+        both(
+                "cluster-confirm-time",
+                "cluster confirm-time --yes",
+                api -> api.on("POST /v1/cluster/clock/confirm", mutation("clock.confirm", "applied", "null", NONE)));
         both("cluster-doctor", "cluster doctor", api -> api.on("GET /v1/cluster/doctor", """
                 {"server_id":"srv_1","items":[{"name":"voters","verdict":"ok","text":"3 voters","fix":""},
                 {"name":"nodes","verdict":"fail","text":"node one is offline","fix":"vt nodes describe one"}]}"""));

@@ -17,6 +17,11 @@ public record SideRecord(
         int version,
         byte[] content,
         @Nullable Instant expiresAt) {
+    /** An expired record can be read until it is removed, but has version 0 in a precondition. */
+    public boolean isExpiredAt(Instant time) {
+        return expiresAt != null && !expiresAt.isAfter(time);
+    }
+
     @Override
     public String toString() {
         return "SideRecord[kind=" + kind + ", key=" + key + ", version=" + version + "]";

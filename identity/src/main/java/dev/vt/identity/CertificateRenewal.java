@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Renews a machine's certificate, with a new key, after two thirds of its lifetime or when the cluster's issuing CA
- * changes. One virtual thread checks at least hourly and whenever the CAs change; a failed renewal is retried at the
+ * changes. One virtual thread checks every minute and whenever the CAs change; a failed renewal is retried at the
  * next check.
  */
 public final class CertificateRenewal implements MemberCredentials, AutoCloseable {
@@ -37,7 +37,7 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     /** How long after its expiry a certificate is renewed without an operator's approval. */
     private static final Duration GRACE = Duration.ofDays(7);
 
-    private static final Duration MAX_PERIOD = Duration.ofHours(1);
+    private static final Duration MAX_PERIOD = Duration.ofMinutes(1);
     private static final Duration MIN_PERIOD = Duration.ofMillis(100);
     /** The check interval when the certificate has expired, or the CA that signed it is about to be removed. */
     private static final Duration URGENT_PERIOD = Duration.ofSeconds(10);
@@ -149,7 +149,9 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
 
     private static boolean isDue(X509Certificate certificate, Instant now) {
         Instant from = certificate.getNotBefore().toInstant();
-        return !now.isBefore(from.plus(life(certificate).multipliedBy(2).dividedBy(3)));
+        // A certificate that is not valid yet was issued by a clock that was ahead.
+        return now.isBefore(from)
+                || !now.isBefore(from.plus(life(certificate).multipliedBy(2).dividedBy(3)));
     }
 
     private void run() {
@@ -166,7 +168,7 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     }
 
     /**
-     * Returns the check interval: a sixtieth of the lifetime, at most an hour, which allows many retries before expiry.
+     * Returns the check interval: a sixtieth of the lifetime, at most a minute, which allows many retries before expiry.
      */
     private Duration period() {
         X509Certificate held = identity.certificate();

@@ -11,6 +11,9 @@ public final class DoctorCli implements CommandProvider {
         commands.in(HelpGroup.GET_STARTED)
                 .add("doctor", DoctorCommand::new)
                 .example("Also check that this machine can run VMs", "vt doctor --host");
-        commands.extend("cluster", cluster -> cluster.add("doctor", ClusterDoctorCommand::new));
+        commands.extend("cluster", cluster -> {
+            cluster.add("doctor", ClusterDoctorCommand::new);
+            cluster.add("confirm-time", ConfirmTimeCommand::new);
+        });
     }
 }

@@ -20,6 +20,8 @@ import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.cluster.metric.StoreGauges;
 import dev.vt.control.cluster.retention.RetentionFeature;
 import dev.vt.control.cluster.store.ControlStore;
+import dev.vt.control.cluster.time.ClockMonitor;
+import dev.vt.control.cluster.time.IdClock;
 import dev.vt.control.crypto.ca.CurrentAuthorities;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.http.ClusterRole;
@@ -42,6 +44,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -71,6 +74,7 @@ public final class ClusterDomain {
     public final CurrentAuthorities authorities;
     public final LeaderTerm term;
     public final ServerContext context;
+    public final ClockMonitor time;
     /** Measures the file system of this server's data directory. */
     public final Supplier<DiskUsage> disk;
 
@@ -80,7 +84,8 @@ public final class ClusterDomain {
             LeaderTerm.Self self, KeyWrapper keys, Telemetry telemetry, Supplier<DiskUsage> disk, Clock clock) {
         this.disk = disk;
         SecureRandom random = new SecureRandom();
-        IdSource ids = Ids.uuidV7(clock, random);
+        IdClock idClock = new IdClock(clock);
+        IdSource ids = Ids.uuidV7(idClock.withZone(ZoneOffset.UTC), random);
         this.serverId = self.serverId();
         this.keys = keys;
         this.telemetry = telemetry;
@@ -96,6 +101,7 @@ public final class ClusterDomain {
                 clock,
                 random,
                 ids);
+        this.time = new ClockMonitor(store, context, idClock, serverId);
         this.readAudits = new ReadAudits(context.system());
     }
 

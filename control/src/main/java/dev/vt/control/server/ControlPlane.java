@@ -125,6 +125,8 @@ public final class ControlPlane implements AutoCloseable {
                         domains.schemas,
                         new EventStore.Config(16, cluster.metrics, credentialChanges)));
         running.push(cluster.store);
+        cluster.time.start();
+        running.push(cluster.time);
         cluster.config.start();
         running.push(cluster.config);
         Departures departures = group.departures();
@@ -276,7 +278,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Returns why this server cannot continue until its process is restarted; empty while it can. */
     public Optional<String> failure() {
-        return group.failure();
+        return group.failure().or(cluster.time::failure);
     }
 
     /** Whether the cluster has other servers in Raft mode, which clients can use instead of this one. */

@@ -13,6 +13,7 @@ import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.cluster.membership.FeatureLevels;
 import dev.vt.control.cluster.membership.Maintenance;
+import dev.vt.control.cluster.time.ClockFeature;
 import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.compute.ha.FenceHook;
 import dev.vt.control.deploy.DeployDomain;
@@ -247,6 +248,12 @@ final class Domains {
         all.add(new OverviewFeature(cluster.context.state(), apps, iam.directory, overviewSources(all, running)));
         all.add(cluster.retention(
                 all.stream().flatMap(feature -> feature.histories().stream()).toList()));
+        all.add(new ClockFeature(
+                cluster.context,
+                cluster.time,
+                all.stream()
+                        .flatMap(feature -> feature.coreProjections().stream())
+                        .toList()));
         all.add(new ServiceFeature(
                 all.stream().map(Feature::name).toList(),
                 this::openApi,

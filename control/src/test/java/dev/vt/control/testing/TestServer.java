@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.registry.PullTokens;
 import dev.vt.control.apps.registry.RegistrySettings;
 import dev.vt.control.cluster.membership.LeaderTerm;
+import dev.vt.control.cluster.time.GuardedClock;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.deploy.rollout.DeployStatus;
 import dev.vt.control.deploy.rollout.Deploys;
@@ -91,6 +92,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
     private final TestImages images = new TestImages();
     private final Map<String, List<String>> dns = new ConcurrentHashMap<>();
     private final ShiftedClock clock = new ShiftedClock();
+    private boolean guarded;
     private final FakeHosts siteHosts = new FakeHosts(clock);
     private RateLimiter.Limits limits = RateLimiter.Limits.DEVELOPMENT;
 
@@ -104,6 +106,14 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         TestServer server = new TestServer();
         server.limits = limits;
         return server;
+    }
+
+    /** Restarts with a clock that differs by this much and is guarded as in production: it ignores {@link #advance}. */
+    public void restartAfter(Duration time) {
+        stop();
+        guarded = true;
+        clock.advance(time);
+        start();
     }
 
     /** Advances the server's clock. */
@@ -241,7 +251,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
                 new PullTokens(keys, clock),
                 RegistrySettings.NONE,
                 null,
-                clock,
+                guarded ? new GuardedClock(clock, System::nanoTime) : clock,
                 limits,
                 CHEAP_PASSWORDS,
                 reconciles));

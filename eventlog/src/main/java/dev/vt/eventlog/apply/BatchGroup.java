@@ -5,6 +5,7 @@ import dev.vt.eventlog.AppendResult.Applied;
 import dev.vt.eventlog.AppendResult.Rejected;
 import dev.vt.eventlog.ApplyHaltedException;
 import dev.vt.eventlog.Batch;
+import dev.vt.eventlog.ClockEvents;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Projection;
@@ -155,6 +156,16 @@ public final class BatchGroup {
 
     private static LogHead raise(LogHead head, Batch batch) {
         Instant proposed = batch.proposedAt().truncatedTo(ChronoUnit.MICROS);
+        if (!batch.events().isEmpty() && batch.events().getFirst().type().equals(ClockEvents.REWOUND)) {
+            return new LogHead(
+                    head.appliedIndex() + 1,
+                    head.eventId(),
+                    head.chainHash(),
+                    proposed,
+                    proposed,
+                    proposed,
+                    head.epoch());
+        }
         return new LogHead(
                 head.appliedIndex() + 1,
                 head.eventId(),
@@ -172,7 +183,13 @@ public final class BatchGroup {
                 event.chainHash(),
                 head.occurredAt(),
                 head.logTime(),
-                head.sweptAt(),
+                switch (event.type()) {
+                    case ClockEvents.JUMPED ->
+                        Instant.parse(event.payload().path("hold_until").asText())
+                                .truncatedTo(ChronoUnit.MICROS);
+                    case ClockEvents.CONFIRMED -> Instant.EPOCH;
+                    default -> head.sweptAt();
+                },
                 event.type().equals("cluster.leader_changed")
                         ? event.payload().path("epoch").longValue()
                         : head.epoch());

@@ -16,9 +16,9 @@ import org.jdbi.v3.core.Handle;
  * @param appliedIndex the number of batches applied, including rejected ones
  * @param eventId the id of the latest event, 0 before the first
  * @param chainHash the hash of the latest event, 64 zeros before the first
- * @param occurredAt the time of the latest event; no later event gets an earlier time
- * @param logTime the running maximum of {@code proposed_at}
- * @param sweptAt the log time at which expired records were last removed
+ * @param occurredAt the time of the latest event; only {@code clock.rewound} gets an earlier time
+ * @param logTime the running maximum of {@code proposed_at} since the last {@code clock.rewound}
+ * @param sweptAt the log time at which expired records were last removed, or until which {@code clock.jumped} retains them
  * @param epoch the epoch of the latest {@code cluster.leader_changed}
  */
 public record LogHead(

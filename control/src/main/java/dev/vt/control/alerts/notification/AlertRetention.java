@@ -2,6 +2,7 @@ package dev.vt.control.alerts.notification;
 
 import dev.vt.control.alerts.alert.Alert;
 import dev.vt.control.alerts.alert.Alerts;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ServerContext;
@@ -37,7 +38,7 @@ public record AlertRetention(
 
     @Override
     public ReconcileReport reconcile() {
-        Instant before = context.clock().instant().minus(retention.get());
+        Instant before = RetentionTime.now(context).minus(retention.get());
         List<SystemMutations.Outcome> outcomes =
                 new ArrayList<>(delete(notifications.testsBefore(before, MAX_PER_RUN)));
         for (Alert alert : alerts.resolvedBefore(before, MAX_PER_RUN)) {

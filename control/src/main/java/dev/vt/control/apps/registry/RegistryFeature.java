@@ -6,6 +6,7 @@ import dev.vt.control.cluster.blob.BlobUpkeep;
 import dev.vt.control.cluster.blob.ReplicatedBlobs;
 import dev.vt.control.cluster.blob.StoredImages;
 import dev.vt.control.cluster.blob.TemporaryBlobs;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Dispatcher;
 import dev.vt.control.framework.resource.Feature;
@@ -93,7 +94,11 @@ public final class RegistryFeature implements Feature {
                 new ClusterImages(store, blobs == null ? BlobPeers.NONE : blobs, repositories, wiring.leadership());
         this.references = new ReferencedBlobs(wiring.state());
         this.upkeep = new BlobUpkeep(
-                references, store, blobs, others == null ? limit -> true : others.newest(), wiring.clock());
+                references,
+                store,
+                blobs,
+                others == null ? limit -> true : others.newest(),
+                () -> RetentionTime.now(wiring.state(), wiring.clock()));
     }
 
     public ClusterImages clusterImages() {

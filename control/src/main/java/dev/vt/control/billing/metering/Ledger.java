@@ -100,6 +100,16 @@ final class Ledger {
                 name);
     }
 
+    /** Moves everything that is dated after the event to its time. The charges up to that time do not change. */
+    void rewind() {
+        tx.execute("UPDATE metered_intervals SET start_us = ? WHERE start_us > ?", now, now);
+        tx.execute("UPDATE metered_intervals SET end_us = ? WHERE end_us > ? AND end_us <> ?", now, now, OPEN);
+        tx.execute("""
+                DELETE FROM metered_names n WHERE start_us >= ?
+                AND EXISTS (SELECT 1 FROM metered_names later WHERE later.id = n.id AND later.start_us > n.start_us)""", now);
+        tx.execute("UPDATE metered_names SET start_us = ? WHERE start_us > ?", now, now);
+    }
+
     void reserve(Meter meter, long amount) {
         reserve(Map.of(meter, amount), id, "", null);
     }

@@ -1,6 +1,7 @@
 package dev.vt.control.billing.metering;
 
 import dev.vt.control.framework.json.RecordJson;
+import dev.vt.eventlog.ClockEvents;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.Projection.ViewTable;
 import dev.vt.eventlog.StoredEvent;
@@ -64,6 +65,7 @@ final class MeteringProjection implements Projection {
             Map.entry("env.ipv4_enabled", (ledger, _) -> ledger.reserve(Meter.IPV4, 1)),
             Map.entry("env.ipv4_disabled", (ledger, _) -> ledger.release()),
             Map.entry("env.deleted", (ledger, _) -> ledger.release()),
+            Map.entry(ClockEvents.REWOUND, (ledger, _) -> ledger.rewind()),
             Map.entry("site.created", (ledger, _) -> ledger.reserve(Meter.SITE, 1)),
             Map.entry("site.deleted", (ledger, _) -> ledger.release()));
 

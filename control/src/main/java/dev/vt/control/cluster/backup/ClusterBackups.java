@@ -2,7 +2,6 @@ package dev.vt.control.cluster.backup;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.resource.StateReader;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,13 +22,6 @@ public final class ClusterBackups {
 
     Optional<ObjectNode> json(String id) {
         return find(id).map(ClusterBackup::json);
-    }
-
-    /** Returns when the newest backup that still exists was requested. */
-    public Optional<Instant> lastSucceededAt() {
-        return in(ClusterBackup.Status.SUCCEEDED).stream()
-                .map(backup -> backup.row().createdAt())
-                .max(Instant::compareTo);
     }
 
     /** Returns the backups with this status, oldest first. */

@@ -5,9 +5,9 @@ import dev.vt.images.registry.BlobRef;
 import dev.vt.images.registry.RegistryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class BlobUpkeep implements AutoCloseable {
     private final RegistryStore store;
     private final @Nullable BlobFetcher fetch;
     private final Confirmation newest;
-    private final Clock clock;
+    private final InstantSource clock;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("blob-upkeep").unstarted(this::run);
     /** Used only by the upkeep thread. */
@@ -63,7 +63,7 @@ public final class BlobUpkeep implements AutoCloseable {
             RegistryStore store,
             @Nullable ReplicatedBlobs blobs,
             Confirmation newest,
-            Clock clock) {
+            InstantSource clock) {
         this.references = references;
         this.store = store;
         this.fetch = blobs == null ? null : blobs.fetcher();

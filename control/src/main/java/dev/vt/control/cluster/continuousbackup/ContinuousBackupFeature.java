@@ -98,6 +98,10 @@ public final class ContinuousBackupFeature implements Feature {
         return status().state() == ContinuousBackupStatus.State.CURRENT;
     }
 
+    public Optional<String> storeName() {
+        return wiring.storeName().get();
+    }
+
     public void updateGauges(ServerMetrics metrics) {
         ContinuousBackupStatus status = status();
         boolean off = status.state() == ContinuousBackupStatus.State.OFF;

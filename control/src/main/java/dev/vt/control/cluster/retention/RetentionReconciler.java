@@ -3,6 +3,7 @@ package dev.vt.control.cluster.retention;
 import dev.vt.control.cluster.config.section.RetentionSection;
 import dev.vt.control.cluster.metadata.Cluster;
 import dev.vt.control.cluster.metadata.Clusters;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.History;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
@@ -65,7 +66,7 @@ final class RetentionReconciler implements Reconciler {
         List<SystemMutations.Outcome> outcomes = new ArrayList<>();
         int examined = 0;
         for (History history : histories) {
-            List<String> ids = expired(history, context.clock().instant().minus(retained(history.kind(), retention)));
+            List<String> ids = expired(history, RetentionTime.now(context).minus(retained(history.kind(), retention)));
             examined += ids.size();
             for (int from = 0; from < ids.size(); from += RetentionEvent.MAX_IDS) {
                 outcomes.add(remove(

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +44,7 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
     private @Nullable volatile EventStore store;
     private volatile EventSchemas schemas = EventSchemas.builder().build();
     private volatile Consumer<Batch> guard = batch -> {};
+    private volatile UnaryOperator<Batch> beforeAppend = UnaryOperator.identity();
 
     /**
      * Opens the store. Call it once, before any other method.
@@ -67,6 +69,11 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
         guard = check;
     }
 
+    /** Sets a step that runs after the guard, and returns the batch to append. It may append other batches first. */
+    public void beforeAppend(UnaryOperator<Batch> step) {
+        beforeAppend = step;
+    }
+
     public EventStore store() {
         EventStore open = store;
         if (open == null) {
@@ -80,7 +87,7 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
         requireFeatureLevel(batch);
         guard.accept(batch);
         try {
-            return visible(store().log().append(batch));
+            return visible(store().log().append(beforeAppend.apply(batch)));
         } catch (ApplyHaltedException e) {
             log.error("cannot append, apply has halted batch={}", batch.batchId(), e);
             throw new ProblemException(

@@ -48,11 +48,12 @@ public final class ServerCertificates implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Returns whether two thirds of the certificate's lifetime have passed. */
+    /** Returns whether two thirds of the certificate's lifetime have passed, or a clock that was ahead dated it. */
     static boolean isDue(X509Certificate certificate, Instant now) {
         Instant from = certificate.getNotBefore().toInstant();
         Duration life = Duration.between(from, certificate.getNotAfter().toInstant());
-        return !now.isBefore(from.plus(life.multipliedBy(2).dividedBy(3)));
+        return now.isBefore(from)
+                || !now.isBefore(from.plus(life.multipliedBy(2).dividedBy(3)));
     }
 
     /**

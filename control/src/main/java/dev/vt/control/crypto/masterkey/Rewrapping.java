@@ -110,6 +110,7 @@ public final class Rewrapping implements Reconciler {
         return state.read(handle -> handle.createQuery("""
                         SELECT key, version, content, expires_at FROM log.side_records
                         WHERE kind = :kind AND key > :after AND starts_with(key, :prefix)
+                          AND (expires_at IS NULL OR expires_at > (SELECT log_time FROM log.log_head))
                         ORDER BY key LIMIT :limit""")
                 .bind("kind", records.kind())
                 .bind("after", after)

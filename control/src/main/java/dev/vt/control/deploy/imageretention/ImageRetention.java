@@ -7,6 +7,7 @@ import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.blob.BlobUpkeep;
 import dev.vt.control.cluster.config.section.RegistrySection;
 import dev.vt.control.cluster.membership.ClusterCondition;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
@@ -84,7 +85,7 @@ public final class ImageRetention implements Feature, Reconciler {
         if (ids.isEmpty() || cluster.store.featureLevel() < FEATURE_LEVEL) {
             return ReconcileReport.NOTHING;
         }
-        Instant now = cluster.context.clock().instant();
+        Instant now = RetentionTime.now(cluster.context);
         boolean enabled = config.keepReleases() > 0;
         Optional<Instant> start = start(cluster, config);
         boolean started = enabled && start.filter(now::isAfter).isPresent();
@@ -118,8 +119,9 @@ public final class ImageRetention implements Feature, Reconciler {
                     .ifPresent(outcomes::add);
         }
         if (enabled && start.isEmpty() && expired > 0) {
-            log.warn("unused images will be freed manifests={} from={}", expired, now.plus(config.keepPushed()));
-            byte[] content = now.toString().getBytes(StandardCharsets.US_ASCII);
+            Instant announced = cluster.context.clock().instant();
+            log.warn("unused images will be freed manifests={} from={}", expired, announced.plus(config.keepPushed()));
+            byte[] content = announced.toString().getBytes(StandardCharsets.US_ASCII);
             outcomes.add(cluster.context
                     .system()
                     .asSystem(

@@ -1,6 +1,8 @@
 package dev.vt.control.fleet.doctor;
 
 import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.cluster.time.ClockMonitor;
+import dev.vt.control.cluster.time.ClockState;
 import dev.vt.control.cluster.time.GuardedClock;
 import dev.vt.control.fleet.diskspace.MachineDisk;
 import dev.vt.control.fleet.gossip.ClusterMembers;
@@ -9,7 +11,6 @@ import dev.vt.control.fleet.node.NodeState.Health;
 import dev.vt.control.framework.overview.Subject;
 import dev.vt.gossip.MemberState;
 import dev.vt.kernel.DiskUsage;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Derives the checks from what one server knows. Pure. */
 final class ClusterChecks {
-    private static final Duration MAX_BACKUP_AGE = Duration.ofDays(7);
+
     private static final int MIN_VOTERS = 3;
 
     /**
@@ -33,14 +34,14 @@ final class ClusterChecks {
     /**
      * @param current whether the continuous backup keeps up
      * @param problems those of the continuous backup
-     * @param lastFile the time of the newest backup file on a server
+     * @param store the name of the store that it writes to
      */
-    record BackupFacts(boolean current, List<String> problems, Optional<Instant> lastFile) {}
+    record BackupFacts(boolean current, List<String> problems, Optional<String> store) {}
 
     /**
      * @param version this server's
      * @param missingAddress the address that this server advertises, if its machine does not have it
-     * @param jump the jump of its system clock that this server is ignoring
+     * @param time empty with a simulated clock
      * @param awaitingApproval the nodes and edges that are back with a certificate that expired long ago
      */
     record Facts(
@@ -53,7 +54,7 @@ final class ClusterChecks {
             BackupFacts backups,
             List<MachineDisk> disks,
             Optional<String> missingAddress,
-            Optional<GuardedClock.Jump> jump,
+            Optional<ClockMonitor.Status> time,
             List<Subject> awaitingApproval) {}
 
     private ClusterChecks() {}
@@ -219,7 +220,10 @@ final class ClusterChecks {
 
     private static List<Check> clocks(Facts facts) {
         List<Check> found = new ArrayList<>();
-        facts.jump().map(ClusterChecks::clockJump).ifPresent(found::add);
+        facts.time().ifPresent(time -> {
+            time.ignored().forEach((server, jump) -> found.add(clockJump(server, jump)));
+            logTime(time.log(), facts.now()).ifPresent(found::add);
+        });
         for (NodeFacts node : heard(facts)) {
             node.signals().conditions().stream()
                     .filter(condition -> condition.code() == NodeSignals.Code.CLOCK_OFFSET)
@@ -233,14 +237,34 @@ final class ClusterChecks {
         return orOk(found, "clocks", "the clocks of all connected nodes agree with this server's");
     }
 
-    private static Check clockJump(GuardedClock.Jump jump) {
+    private static Optional<Check> logTime(ClockState log, Instant now) {
+        String fix = "correct the clock if it is wrong; otherwise: vt cluster confirm-time";
+        if (log.isAheadOf(now)) {
+            return Optional.of(Check.fail(
+                    "clocks",
+                    "the event log is dated " + log.logTime().truncatedTo(ChronoUnit.SECONDS)
+                            + ", ahead of this server's clock; sign-in can fail, and schedules are delayed",
+                    fix));
+        }
+        return log.hold()
+                .map(hold -> Check.warn(
+                        "clocks",
+                        "the time skipped more than a day after " + hold.from().truncatedTo(ChronoUnit.SECONDS)
+                                + ", because the servers were off or a clock is wrong; nothing more is deleted by age until "
+                                + hold.until().truncatedTo(ChronoUnit.SECONDS),
+                        fix));
+    }
+
+    private static Check clockJump(String server, GuardedClock.Jump jump) {
         Instant from = jump.at().truncatedTo(ChronoUnit.SECONDS);
         Instant to = jump.at().plus(jump.size()).truncatedTo(ChronoUnit.SECONDS);
         return Check.fail(
-                "clocks",
-                "this server's system clock jumped from " + from + " to " + to + "; vt ignores the jump until "
-                        + jump.acceptedAt().truncatedTo(ChronoUnit.SECONDS),
-                "timedatectl set-ntp true; only if the new time is right: systemctl restart vt-server");
+                        "clocks",
+                        "server " + server + ": the system clock jumped from " + from + " to " + to
+                                + "; vt ignores the jump until "
+                                + jump.acceptedAt().truncatedTo(ChronoUnit.SECONDS),
+                        "timedatectl set-ntp true; only if the new time is right: systemctl restart vt-server")
+                .about(Subject.Kind.SERVER, server);
     }
 
     private static List<Check> versions(Facts facts) {
@@ -269,16 +293,15 @@ final class ClusterChecks {
                     .toList();
             return orOk(found, "backups", "the backup store keeps up with the control plane");
         }
-        String fix = "vt cluster backups create";
-        if (backups.lastFile().isEmpty()) {
-            return List.of(Check.warn("backups", "the cluster has no record of a backup of the control plane", fix));
-        }
-        Instant last = backups.lastFile().get();
-        String text = "the last backup of the control plane is from " + last;
-        return List.of(
-                last.plus(MAX_BACKUP_AGE).isBefore(facts.now())
-                        ? Check.warn("backups", text, fix)
-                        : Check.ok("backups", text));
+        return List.of(backups.store()
+                .map(store -> Check.warn(
+                        "backups",
+                        "the first backup of the control plane to store " + store + " is not complete yet",
+                        "vt cluster backups status"))
+                .orElseGet(() -> Check.warn(
+                        "backups",
+                        "there is no backup store, so the data on a machine is lost with that machine",
+                        "vt backups setup s3:https://HOST/BUCKET")));
     }
 
     private static List<NodeFacts> heard(Facts facts) {

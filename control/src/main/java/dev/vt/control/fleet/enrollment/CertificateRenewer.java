@@ -208,8 +208,9 @@ public final class CertificateRenewer {
         Instant from = presented.getNotBefore().toInstant();
         Instant ends = presented.getNotAfter().toInstant();
         // Limits renewals so that a key holder cannot flood the event log. A certificate from a CA that no longer
-        // issues can be replaced early, once.
+        // issues can be replaced early, once, and so can one that is dated in the future.
         if (authorities.get().issuer().signed(presented)
+                && !now.isBefore(from)
                 && now.isBefore(from.plus(Duration.between(from, ends).dividedBy(2)))) {
             throw new ProblemException(Problem.of(
                     ErrorCode.INVALID_STATE,

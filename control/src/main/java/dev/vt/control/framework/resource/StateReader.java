@@ -13,7 +13,7 @@ public interface StateReader extends ReadBarrier {
     /** Runs queries over the live views in one read-only transaction. */
     <T> T read(Function<Handle, T> query);
 
-    /** Returns a side record. An expired one remains until a later append removes it. */
+    /** Returns a side record. An expired one can remain for days after a clock jump; see {@link SideRecord#isExpiredAt}. */
     Optional<SideRecord> side(String kind, String key);
 
     /** Returns at most {@code limit} events after {@code afterEventId}, in order. */

@@ -74,8 +74,11 @@ public final class LastUses {
 
     private SystemMutations.Outcome store(String key, Instant used) {
         return context.system().onAnyServer("last-uses", draft -> {
-            Optional<SideRecord> stored = context.state().side(KIND, key);
-            if (stored.isEmpty() || time(stored.get()).plus(PRECISION).isBefore(used)) {
+            Optional<SideRecord> stored =
+                    context.state().side(KIND, key).filter(record -> !record.isExpiredAt(draft.now()));
+            if (stored.isEmpty()
+                    || time(stored.get()).plus(PRECISION).isBefore(used)
+                    || time(stored.get()).isAfter(draft.now().plus(PRECISION))) {
                 draft.race(new Precondition.Side(
                                 KIND, key, stored.map(SideRecord::version).orElse(0)))
                         .side(new SideOperation.Put(

@@ -60,7 +60,11 @@ public final class Invitations {
         String token = TokenSecrets.next(TokenSecrets.INVITATION, random);
         Optional<SideRecord> old = state.side(Credentials.KIND, pointer(userId));
         draft.require(new Precondition.Side(
-                Credentials.KIND, pointer(userId), old.map(SideRecord::version).orElse(0)));
+                Credentials.KIND,
+                pointer(userId),
+                old.filter(record -> !record.isExpiredAt(draft.now()))
+                        .map(SideRecord::version)
+                        .orElse(0)));
         old.ifPresent(record -> draft.side(new SideOperation.Delete(
                 Credentials.KIND, Json.parse(record.content()).path("hash").asText())));
         draft.side(Credentials.store(

@@ -33,7 +33,12 @@ final class CertificatePlanner {
     }
 
     static boolean isDue(CertificateState state, Issuer issuer, Instant now) {
-        return nextAttempt(state, issuer).filter(at -> !at.isAfter(now)).isPresent();
+        Issued current = state.current();
+        // The cluster's CA dates a certificate by the leader's clock, which may have been ahead.
+        boolean postdated = issuer instanceof Issuer.ClusterCa && current != null && now.isBefore(current.notBefore());
+        return nextAttempt(state, issuer)
+                .filter(at -> postdated || !at.isAfter(now))
+                .isPresent();
     }
 
     /** The limit of the CA that decides the time of the next attempt, if one does. */

@@ -1,5 +1,7 @@
 package dev.vt.control.postgres.lifecycle;
 
+import dev.vt.control.cluster.time.ClockState;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.postgres.archive.Archive;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
@@ -39,6 +41,7 @@ final class BaseBackups {
         boolean newPrimary = archived != null
                 && archived.timeline().compareTo(backups.bases().getLast().timeline()) > 0;
         return newPrimary
+                || ClockState.isPostdated(backups.bases().getLast().storedAt(), services.now())
                 || !services.now()
                         .isBefore(backups.bases()
                                 .getLast()
@@ -85,8 +88,8 @@ final class BaseBackups {
             bases.add(new Database.BaseBackup(
                     id, parts, firstSegment, instance.archive().time(), services.now()));
             boolean inUse = !services.databases().restoringFrom(database.id()).isEmpty();
-            Instant start =
-                    services.now().minus(services.config().get().postgres().restoreWindow());
+            Instant start = RetentionTime.now(services.context())
+                    .minus(services.config().get().postgres().restoreWindow());
             record(database, new Database.Backups(store, inUse ? bases : RestoreWindow.retained(bases, start)));
             archive.retain(services.databases().get(database.id()).baseBackups());
         }

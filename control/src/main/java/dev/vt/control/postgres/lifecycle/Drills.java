@@ -2,6 +2,7 @@ package dev.vt.control.postgres.lifecycle;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.vt.control.cluster.time.ClockState;
 import dev.vt.control.compute.exec.CommandFailedException;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.Draft;
@@ -58,7 +59,7 @@ public record Drills(Services services) {
 
     private boolean isDue(Database database) {
         Database.Run last = database.lastDrill();
-        Instant due = last == null
+        Instant due = last == null || ClockState.isPostdated(last.updatedAt(), services.now())
                 ? database.row().createdAt().plus(FIRST_AFTER)
                 : last.updatedAt()
                         .plus(

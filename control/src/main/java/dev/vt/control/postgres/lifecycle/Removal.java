@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.postgres.archive.Archive;
 import dev.vt.control.postgres.database.Database;
@@ -49,7 +50,7 @@ record Removal(Services services) {
     void purge(Database database) throws IOException {
         Instant due = requireNonNull(database.row().deletedAt())
                 .plus(services.config().get().retention().deletedBackups());
-        if (services.now().isBefore(due)
+        if (RetentionTime.now(services.context()).isBefore(due)
                 || !services.databases().restoringFrom(database.id()).isEmpty()) {
             return;
         }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.release.Release;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
@@ -82,7 +83,7 @@ final class PreviewReconciler implements Reconciler {
 
     private void advance(Preview preview) {
         PreviewPlanner.Facts facts = new PreviewPlanner.Facts(
-                services.context().clock().instant(),
+                RetentionTime.now(services.context()),
                 services.policies().of(preview.appId()).orElse(null),
                 services.env(preview).row().deleted(),
                 services.fork(preview));

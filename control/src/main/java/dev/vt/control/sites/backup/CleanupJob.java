@@ -13,9 +13,9 @@ import dev.vt.control.sites.job.JobTarget;
 import dev.vt.control.sites.job.Jobs;
 import dev.vt.control.sites.remote.NoFields;
 import dev.vt.control.storage.backuppolicy.BackupPlanner;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -35,9 +35,9 @@ final class CleanupJob extends JobKind<NoFields, CleanupJob.Result> {
     private final SiteBackups backups;
     private final SiteEnvs envs;
     private final Jobs jobs;
-    private final Clock clock;
+    private final InstantSource clock;
 
-    CleanupJob(SiteBackups backups, SiteEnvs envs, Jobs jobs, Clock clock) {
+    CleanupJob(SiteBackups backups, SiteEnvs envs, Jobs jobs, InstantSource clock) {
         super("backup_cleanup", NoFields.class, Result.class);
         this.backups = backups;
         this.envs = envs;

@@ -2,6 +2,7 @@ package dev.vt.control.sites.backup;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -60,7 +61,7 @@ public final class SiteBackupFeature extends ResourceFeature<SiteBackup, SiteBac
         this.jobs = jobs;
         this.shell = shell;
         this.create = jobs.register(new BackupJob(backups, jobs));
-        this.cleanup = jobs.register(new CleanupJob(backups, envs, jobs, context.clock()));
+        this.cleanup = jobs.register(new CleanupJob(backups, envs, jobs, () -> RetentionTime.now(context)));
         this.reconciler = new BackupReconciler(context, backups, adapter, envs, jobs, create, cleanup);
         this.downloads = new Downloads(context.system());
     }

@@ -1,5 +1,6 @@
 package dev.vt.control.sites.job;
 
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import java.time.Duration;
@@ -35,9 +36,7 @@ final class JobPruner implements Reconciler {
 
     @Override
     public ReconcileReport reconcile() {
-        Instant cutoff = services.context()
-                .clock()
-                .instant()
+        Instant cutoff = RetentionTime.now(services.context())
                 .minus(services.config().get().jobLogs());
         List<Job> expired = services.jobs().finishedBefore(cutoff, MAX_BATCH);
         return ReconcileReport.of(

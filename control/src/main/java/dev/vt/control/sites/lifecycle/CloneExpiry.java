@@ -1,5 +1,6 @@
 package dev.vt.control.sites.lifecycle;
 
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.ServerContext;
@@ -42,7 +43,7 @@ final class CloneExpiry implements Reconciler {
     @Override
     public ReconcileReport reconcile() {
         Instant now = context.clock().instant();
-        List<SystemMutations.Outcome> outcomes = envs.expiredAt(now).stream()
+        List<SystemMutations.Outcome> outcomes = envs.expiredAt(RetentionTime.now(context)).stream()
                 .filter(env -> lifecycle
                         .latestDeletion(env)
                         .map(job -> job.finishedAt() != null

@@ -2,6 +2,7 @@ package dev.vt.control.storage.vmbackup;
 
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.metric.ServerMetrics;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.framework.resource.Draft;
@@ -100,6 +101,7 @@ final class VmBackupReconciler implements Reconciler {
     /** One run of the reconciler. */
     private final class Pass {
         private final Instant now = context.clock().instant();
+        private final Instant retention = RetentionTime.now(context);
         private final Function<Vm, BackupPolicy> policies = adapter.policies();
         private final List<BackupPlanner.Candidate> candidates = new ArrayList<>();
         private final List<String> problems = new ArrayList<>();
@@ -132,12 +134,12 @@ final class VmBackupReconciler implements Reconciler {
                 return;
             }
             boolean all = deletedAt != null
-                    && now.isAfter(deletedAt.plus(config.get().retention().deletedBackups()));
+                    && retention.isAfter(deletedAt.plus(config.get().retention().deletedBackups()));
             List<VmBackup> expired = all
                     ? history.stream()
                             .filter(backup -> !backup.row().deleted() && backup.status() != VmBackup.Status.RUNNING)
                             .toList()
-                    : VmBackupPlanner.expired(policies.apply(vm), history, now);
+                    : VmBackupPlanner.expired(policies.apply(vm), history, retention);
             if (expired.isEmpty()) {
                 return;
             }

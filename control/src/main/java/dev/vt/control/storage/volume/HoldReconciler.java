@@ -1,6 +1,7 @@
 package dev.vt.control.storage.volume;
 
 import dev.vt.control.cluster.config.section.StorageSection;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
@@ -8,6 +9,7 @@ import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.kernel.Problem;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,12 +55,11 @@ final class HoldReconciler implements Reconciler {
 
     @Override
     public ReconcileReport reconcile() {
+        Instant now = RetentionTime.now(state, clock);
         List<String> due = state.read(handle -> handle.createQuery("""
                         SELECT id FROM volumes WHERE deleted_at <= :until AND status NOT IN ('deleting', 'deleted')
                         ORDER BY deleted_at, id LIMIT :most""")
-                .bind(
-                        "until",
-                        clock.instant().minus(config.get().undeleteWithin()).atOffset(ZoneOffset.UTC))
+                .bind("until", now.minus(config.get().undeleteWithin()).atOffset(ZoneOffset.UTC))
                 .bind("most", MAX_PER_PASS)
                 .mapTo(String.class)
                 .list());

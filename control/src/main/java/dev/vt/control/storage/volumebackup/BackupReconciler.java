@@ -1,6 +1,7 @@
 package dev.vt.control.storage.volumebackup;
 
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
@@ -89,16 +90,18 @@ final class BackupReconciler implements Reconciler {
                     .forEach(volume -> run.change(volume, draft -> start(draft, volume)));
             DrillScheduler.startDue(adapter, subjects, system, now).forEach(outcome -> run.count("drill", outcome));
         }
-        adapter.expired(attempts, now).stream()
+        Instant retention = RetentionTime.now(state, clock);
+        adapter.expired(attempts, retention).stream()
                 .limit(MAX_PER_PASS)
                 .forEach(id -> run.change(id, draft -> prune(draft, id, "keep_last")));
         expired(
-                        now.minus(config.storage().snapshotLife()),
-                        now.minus(config.storage().backupSnapshotLife()))
+                        retention.minus(config.storage().snapshotLife()),
+                        retention.minus(config.storage().backupSnapshotLife()))
                 .forEach(id -> run.change(id, draft -> expire(draft, id)));
         overdue(now.minusSeconds(VolumeJobs.TRANSFER_TIMEOUT_S).minus(REPORT_WITHIN))
                 .forEach(id -> run.change(id, draft -> timeOut(draft, id)));
-        erasable(now.minus(config.storage().undeleteWithin())
+        erasable(retention
+                        .minus(config.storage().undeleteWithin())
                         .minus(config.retention().deletedBackups()))
                 .forEach(id -> run.change(id, draft -> erase(draft, id)));
         return new ReconcileReport(attempts.size(), run.changed, run.problems);

@@ -10,7 +10,6 @@ import dev.vt.control.fleet.node.NodeState.Health;
 import dev.vt.gossip.MemberState;
 import dev.vt.gossip.ProbeResult;
 import dev.vt.kernel.DiskUsage;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -140,19 +139,28 @@ class ClusterChecksTest {
     }
 
     @Test
-    void aContinuousBackupThatIsBehindFailsDespiteARecentFile() {
+    void aContinuousBackupThatIsBehindFails() {
         assertThat(check(
                         3,
-                        new ClusterChecks.BackupFacts(false, List.of("behind"), Optional.of(NOW)),
+                        new ClusterChecks.BackupFacts(false, List.of("behind"), Optional.of("offsite")),
                         node(Health.ONLINE, "2")))
                 .containsExactly("FAIL backups: vt cluster backups status");
+    }
+
+    @Test
+    void aStoreWithoutABackupYetIsNotReportedAsMissing() {
+        assertThat(check(
+                        3,
+                        new ClusterChecks.BackupFacts(false, List.of(), Optional.of("offsite")),
+                        node(Health.ONLINE, "2")))
+                .containsExactly("WARN backups: vt cluster backups status");
     }
 
     @Test
     void eachFindingHasAFix() {
         assertThat(check(
                         4,
-                        new ClusterChecks.BackupFacts(false, List.of(), Optional.of(NOW.minus(Duration.ofDays(8)))),
+                        new ClusterChecks.BackupFacts(false, List.of(), Optional.empty()),
                         node(Health.OFFLINE, "2"),
                         node(
                                 Health.ONLINE,
@@ -165,7 +173,7 @@ class ClusterChecksTest {
                         "WARN ports: open the port",
                         "WARN clocks: set the clock",
                         "WARN versions: install the same package on all machines, the servers first",
-                        "WARN backups: vt cluster backups create");
+                        "WARN backups: vt backups setup s3:https://HOST/BUCKET");
     }
 
     @Test

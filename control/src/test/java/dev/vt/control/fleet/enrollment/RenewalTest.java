@@ -100,6 +100,19 @@ class RenewalTest {
                 member.identity().toBuilder().setCertificateDer(certificate).build());
     }
 
+    @Test
+    void aCertificateFromTheFutureIsReplacedOnce() {
+        try (TestMember member = TestMember.enrolled(server, "node", "m1")) {
+            server.advance(DUE.plusDays(10));
+            try (TestMember postdated = renewed(member, key())) {
+                server.advance(Duration.ofDays(-10));
+                try (TestMember current = renewed(postdated, key())) {
+                    assertThat(refusal(request(current, key()))).isEqualTo("invalid_state");
+                }
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"node", "edge"})
     void aMemberGetsTheNextCertificateAndItsStreamStays(String kind) {

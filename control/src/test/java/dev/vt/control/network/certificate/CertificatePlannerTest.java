@@ -50,6 +50,15 @@ class CertificatePlannerTest {
     }
 
     @Test
+    void onlyTheClusterCaReplacesACertificateFromTheFuture() {
+        CertificateState state = issued(CertificateState.NEW, Source.ACME, T0);
+        Issuer ca = new Issuer.ClusterCa(DIRECTORY);
+        assertThat(CertificatePlanner.isDue(state, ca, T0)).isFalse();
+        assertThat(CertificatePlanner.isDue(state, ca, T0.minusSeconds(1))).isTrue();
+        assertThat(CertificatePlanner.isDue(state, ACME, T0.minusSeconds(1))).isFalse();
+    }
+
+    @Test
     void anotherDirectoryOrCaMakesItDue() {
         CertificateState state = issued(CertificateState.NEW, Source.ACME, T0);
         assertThat(CertificatePlanner.isDue(state, acme("https://other.test/dir", ""), T0))
