@@ -1,11 +1,9 @@
 package dev.vt.control.fleet.doctor;
 
 import dev.vt.control.cluster.ClusterDomain;
-import dev.vt.control.cluster.backup.ClusterBackups;
 import dev.vt.control.cluster.continuousbackup.ContinuousBackupFeature;
 import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.membership.ClusterCondition;
-import dev.vt.control.cluster.time.GuardedClock;
 import dev.vt.control.crypto.ca.LateRenewals;
 import dev.vt.control.fleet.diskspace.MachineDisks;
 import dev.vt.control.fleet.edge.Edges;
@@ -26,7 +24,6 @@ import dev.vt.control.framework.overview.Subject;
 import dev.vt.control.framework.resource.Feature;
 import java.net.InetAddress;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -123,10 +120,10 @@ public final class DoctorFeature implements Feature {
                         backups.conditions().stream()
                                 .map(ClusterCondition::detail)
                                 .toList(),
-                        new ClusterBackups(cluster.store).lastSucceededAt()),
+                        backups.storeName()),
                 disks.all(),
                 gossip.missingAddress().map(InetAddress::getHostAddress),
-                cluster.context.clock() instanceof GuardedClock guarded ? guarded.jump() : Optional.empty(),
+                cluster.time.status(cluster.servers::names),
                 awaitingApproval());
     }
 
