@@ -83,7 +83,11 @@ final class LogStateMachine extends BaseStateMachine {
                         () -> {
                             super.initialize(server, groupId, storage);
                             VoteFile.install(storage, events::logFailed);
-                            moveTo(applier.applied());
+                            LogPosition applied = applier.applied();
+                            TornWrites.discard(
+                                    storage.getStorageDir().getCurrentDir().toPath(),
+                                    applied == null ? RaftLog.INVALID_LOG_INDEX : applied.index());
+                            moveTo(applied);
                         },
                         IOException.class);
     }

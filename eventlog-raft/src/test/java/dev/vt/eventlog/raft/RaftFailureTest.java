@@ -12,7 +12,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -75,22 +77,46 @@ class RaftFailureTest {
         assertThat(failure).startsWith("the Raft log cannot be written: ");
     }
 
+    @Test
+    void aServerStartsAfterAPowerLossToreTheLastEntry() throws Exception {
+        RaftOptions options = alone();
+        try (TestDatabase database = TestDatabase.create()) {
+            try (EventStore store = open(database, options, new CompletableFuture<>())) {
+                assertThat(store.awaitLeadership(Duration.ofSeconds(60))).isTrue();
+            }
+            Path current = directory.resolve(options.group() + "/current");
+            byte[] intact = Files.readAllBytes(current.resolve("log_inprogress_0"));
+            byte[] torn = Arrays.copyOf(Arrays.copyOf(TornWritesTest.entry(2000), 300), 8192);
+            Files.write(current.resolve("log_inprogress_0"), torn, StandardOpenOption.APPEND);
+
+            try (EventStore store = open(database, options, new CompletableFuture<>())) {
+                assertThat(store.awaitLeadership(Duration.ofSeconds(60))).isTrue();
+            }
+
+            assertThat(current.resolve("log_0-0")).hasBinaryContent(intact);
+        }
+    }
+
+    private static EventStore open(TestDatabase database, RaftOptions options, CompletableFuture<RaftEventLog> made) {
+        return EventStore.open(
+                database.address(),
+                ProjectionSet.core(Shop.PROJECTS),
+                Shop.SCHEMAS,
+                EventStore.Config.DEFAULT,
+                RaftEventLog.factory(
+                        options,
+                        (leader, request) -> {
+                            throw new IOException("there is no other server");
+                        },
+                        BatchTransport.NONE,
+                        made::complete));
+    }
+
     private String failureAfter(Fault fault) throws Exception {
         CompletableFuture<RaftEventLog> made = new CompletableFuture<>();
         String failure;
         try (TestDatabase database = TestDatabase.create();
-                EventStore store = EventStore.open(
-                        database.address(),
-                        ProjectionSet.core(Shop.PROJECTS),
-                        Shop.SCHEMAS,
-                        EventStore.Config.DEFAULT,
-                        RaftEventLog.factory(
-                                alone(),
-                                (leader, request) -> {
-                                    throw new IOException("there is no other server");
-                                },
-                                BatchTransport.NONE,
-                                made::complete))) {
+                EventStore store = open(database, alone(), made)) {
             assertThat(store.awaitLeadership(Duration.ofSeconds(60))).isTrue();
             assertThat(made.get().failure()).isEmpty();
 
