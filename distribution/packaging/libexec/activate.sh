@@ -8,16 +8,18 @@ source_dir=$(dirname "$(dirname "$(readlink -f "$0")")")
 root=/usr/lib/vt
 kernels=/var/lib/vt/kernels
 
-# copy_once FROM TO CP_OPTION: TO is complete or absent. Modification times are kept, because the start-up caches depend on them.
+# copy_once FROM TO CP_OPTION: TO is complete or absent, also after a power loss.
+# Modification times are kept, because the start-up caches depend on them.
 copy_once() {
   [ ! -d "$2" ] || return 0
   rm -rf "$2.new"
   cp -a "$3" "$1" "$2.new" 2>/dev/null || { rm -rf "$2.new" && cp -a --no-preserve=ownership "$1" "$2.new"; }
+  sync --file-system "$2.new"
   mv "$2.new" "$2"
 }
 
 # point LINK TARGET
-point() { ln -sfn "$2" "$1.new" && mv -T "$1.new" "$1"; }
+point() { ln -sfn "$2" "$1.new" && mv -T "$1.new" "$1" && sync "${1%/*}"; }
 
 # Debian's wrapper respects the administrator's policy-rc.d.
 control() { if command -v deb-systemd-invoke >/dev/null; then deb-systemd-invoke "$@"; else systemctl "$@"; fi; }

@@ -12,6 +12,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
 /** Writes files atomically and durably: write a temporary file, sync it, rename it and sync the directory. */
@@ -21,12 +22,18 @@ public final class DurableFiles {
 
     private DurableFiles() {}
 
-    /** Creates or replaces a small file. The temporary file is created in the target's directory. */
+    /** Creates or replaces a small file with mode 0600. The temporary file is created in the target's directory. */
     public static void write(Path target, byte[] content) throws IOException {
+        write(target, content, "rw-------");
+    }
+
+    /** @param permissions as {@code ls} writes them, such as {@code rw-r--r--} */
+    public static void write(Path target, byte[] content, String permissions) throws IOException {
         Path parent = parentOf(target);
         Path temporary = Files.createTempFile(parent, TEMPORARY, "");
         try {
             Files.write(temporary, content);
+            Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(permissions));
             publish(temporary, target);
         } catch (IOException e) {
             Files.deleteIfExists(temporary);
@@ -36,7 +43,7 @@ public final class DurableFiles {
 
     /** Syncs a finished file and renames it to the target, which must be on the same file system. */
     public static void publish(Path finished, Path target) throws IOException {
-        try (FileChannel channel = FileChannel.open(finished, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(finished, StandardOpenOption.READ)) {
             channel.force(true);
         }
         try {
@@ -91,7 +98,7 @@ public final class DurableFiles {
     }
 
     private static Path parentOf(Path file) throws IOException {
-        Path parent = file.getParent();
+        Path parent = file.toAbsolutePath().getParent();
         if (parent == null) {
             throw new IOException("the path has no parent directory");
         }

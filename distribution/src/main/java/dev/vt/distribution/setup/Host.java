@@ -1,6 +1,7 @@
 package dev.vt.distribution.setup;
 
 import dev.vt.agent.node.DriverReport;
+import dev.vt.images.DurableFiles;
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
@@ -12,7 +13,6 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +25,7 @@ final class Host {
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(10);
     private static final Duration START_LIMIT = Duration.ofMinutes(10);
     private static final Duration POLL = Duration.ofSeconds(1);
+    private static final Path ENABLED_UNITS = Path.of("/etc/systemd/system/multi-user.target.wants");
 
     /** The launcher that started this process. */
     static final String VT = System.getProperty("vt.launcher", "vt");
@@ -132,7 +133,7 @@ final class Host {
     }
 
     /**
-     * Replaces a file atomically. Root owns it, and the group can read it.
+     * Replaces a file atomically and durably. Root owns it, and the group can read it.
      *
      * @return whether the content changed
      */
@@ -147,7 +148,7 @@ final class Host {
                 "posix:group",
                 file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(group));
         Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r-----"));
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.publish(next, file);
         return true;
     }
 
@@ -160,6 +161,10 @@ final class Host {
             throws IOException, InterruptedException, SetupException {
         boolean changed = write(service.configFile(), settings.text().getBytes(StandardCharsets.UTF_8), service.user());
         systemctl(service, "enable");
+        // systemctl does not sync the link that it creates.
+        if (Files.isDirectory(ENABLED_UNITS)) {
+            DurableFiles.syncDirectory(ENABLED_UNITS);
+        }
         if (changed || restart || !isActive(service)) {
             step("Starting " + service.unit());
             if (service == Service.AGENT) {

@@ -55,7 +55,7 @@ public record EdgeIdentity(String edgeId, String clusterId) {
         write(certificateFile(dataDir), certificatePem);
     }
 
-    /** Replaces a file atomically, with mode 0600. */
+    /** Replaces a file atomically and durably, with mode 0600. */
     static void write(Path target, byte[] content) throws IOException {
         Path temporary = target.resolveSibling(target.getFileName() + ".new");
         Files.deleteIfExists(temporary);
@@ -70,5 +70,8 @@ public record EdgeIdentity(String edgeId, String clusterId) {
             channel.force(true);
         }
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel directory = FileChannel.open(target.resolveSibling("."), StandardOpenOption.READ)) {
+            directory.force(true);
+        }
     }
 }

@@ -61,10 +61,15 @@ final class ClusterDirectories {
         rename(home, verified(home), active(home));
     }
 
-    private static void rename(Path home, Path from, Path to) throws IOException {
+    /** Renames an entry of the home durably. */
+    static void rename(Path home, Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel directory = FileChannel.open(home, StandardOpenOption.READ)) {
-            directory.force(true);
+        sync(home);
+    }
+
+    static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 }

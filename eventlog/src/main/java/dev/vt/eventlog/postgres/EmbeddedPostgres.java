@@ -62,8 +62,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
     /**
      * Adopts the server that already runs in this home, or starts one, running initdb the first time.
      *
-     * @throws PostgresException if another process uses this home, or the server does not respond within 90 s; the
-     *     message then includes its output
+     * @throws PostgresException if another process uses this home, or the server does not respond within 90 s
+     *     after its crash recovery; the message then includes its output
      */
     public static EmbeddedPostgres start(Config config) {
         try {

@@ -22,6 +22,10 @@ import org.slf4j.LoggerFactory;
 final class Postmaster {
     private static final Logger log = LoggerFactory.getLogger(Postmaster.class);
     private static final Duration START_DEADLINE = Duration.ofSeconds(90);
+
+    /** An interrupted crash recovery starts over, so a limit that is too short would prevent every start. */
+    private static final Duration RECOVERY_DEADLINE = Duration.ofHours(1);
+
     private static final Duration STOP_DEADLINE = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration EXIT_POLL = Duration.ofMillis(250);
@@ -158,12 +162,15 @@ final class Postmaster {
 
     private boolean becomesReady(Process child) {
         long deadline = System.nanoTime() + START_DEADLINE.toNanos();
+        long recoveryDeadline = System.nanoTime() + RECOVERY_DEADLINE.toNanos();
         try {
             while (System.nanoTime() < deadline) {
                 if (child.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
                     return false;
                 }
-                if (PostmasterPid.ofLiving(home.data()).isPresent() && answers()) {
+                if (PostmasterPid.isStarting(home.data())) {
+                    deadline = Math.min(recoveryDeadline, System.nanoTime() + START_DEADLINE.toNanos());
+                } else if (PostmasterPid.ofLiving(home.data()).isPresent() && answers()) {
                     return true;
                 }
             }

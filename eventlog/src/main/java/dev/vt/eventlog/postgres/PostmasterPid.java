@@ -14,6 +14,7 @@ import java.util.Optional;
  */
 record PostmasterPid(long pid, int port) {
     private static final String FILE = "postmaster.pid";
+    private static final int STATUS_LINE = 7;
 
     /** Returns the server that is running in this data directory; empty if the file is absent, stale or incomplete. */
     static Optional<PostmasterPid> ofLiving(Path data) {
@@ -32,6 +33,12 @@ record PostmasterPid(long pid, int port) {
             ClusterProcesses.killAll(data);
             Files.deleteIfExists(data.resolve(FILE));
         }
+    }
+
+    /** Returns whether the server does not accept connections yet, as while it replays its WAL after a crash. */
+    static boolean isStarting(Path data) {
+        List<String> lines = read(data);
+        return lines.size() > STATUS_LINE && lines.get(STATUS_LINE).strip().equals("starting");
     }
 
     boolean runs(Path program) throws IOException {

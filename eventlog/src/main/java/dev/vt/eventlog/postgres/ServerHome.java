@@ -3,7 +3,6 @@ package dev.vt.eventlog.postgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
@@ -111,7 +110,8 @@ final class ServerHome implements AutoCloseable {
             Files.deleteIfExists(passwordForInitdb);
         }
         Files.writeString(partial.resolve("pg_hba.conf"), "host all all 127.0.0.1/32 scram-sha-256\n");
-        Files.move(partial, data(), StandardCopyOption.ATOMIC_MOVE);
+        ClusterDirectories.sync(partial.resolve("pg_hba.conf"));
+        ClusterDirectories.rename(path, partial, data());
     }
 
     private void run(List<String> command) throws IOException {
@@ -145,7 +145,8 @@ final class ServerHome implements AutoCloseable {
             Path partial = home.resolve("password.partial");
             Files.deleteIfExists(partial);
             writePrivately(partial, HexFormat.of().formatHex(random));
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
+            ClusterDirectories.sync(partial);
+            ClusterDirectories.rename(home, partial, file);
         }
         return Files.readString(file).strip();
     }

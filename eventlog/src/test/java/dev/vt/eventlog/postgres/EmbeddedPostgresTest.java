@@ -73,6 +73,19 @@ class EmbeddedPostgresTest {
         }
     }
 
+    @Test
+    void theStatusLineOfThePidFileShowsACrashRecovery() throws IOException {
+        Path file = directory.resolve("postmaster.pid");
+        String lines = "12\n/data\n1798776000\n5432\n\n127.0.0.1\n  5432001         3\n";
+
+        Files.writeString(file, lines);
+        assertThat(PostmasterPid.isStarting(directory)).isFalse();
+        Files.writeString(file, lines + "starting\n");
+        assertThat(PostmasterPid.isStarting(directory)).isTrue();
+        Files.writeString(file, lines + "ready   \n");
+        assertThat(PostmasterPid.isStarting(directory)).isFalse();
+    }
+
     private static void kill(long pid) throws Exception {
         ProcessHandle server = ProcessHandle.of(pid).orElseThrow();
         server.destroyForcibly();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.crypto.masterkey.SealBrokenException;
 import dev.vt.control.crypto.masterkey.Sealing;
+import dev.vt.images.DurableFiles;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Json;
 import java.io.BufferedInputStream;
@@ -74,6 +75,7 @@ public final class BackupFile {
             channel.force(true);
         }
         Files.move(part, file);
+        DurableFiles.syncDirectory(file.toAbsolutePath().resolveSibling("."));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.vt.control.cluster.store;
 
+import dev.vt.images.DurableFiles;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Ids;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
@@ -108,6 +108,7 @@ public final class DataDir implements AutoCloseable {
 
     public void recovered() throws IOException {
         Files.deleteIfExists(recovering());
+        DurableFiles.syncDirectory(root);
     }
 
     /** Returns whether the directory belongs to a cluster. The CA certificate is the last file written. */
@@ -122,18 +123,12 @@ public final class DataDir implements AutoCloseable {
 
     /** Installs the cluster's master key, readable only by its owner. It replaces any key left by a refused join. */
     public void takeMasterKey(Path from) throws IOException {
-        Path next = root.resolve("master.key.new");
-        Files.deleteIfExists(next);
-        Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.write(next, Files.readAllBytes(from));
-        Files.move(next, masterKey(), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.write(masterKey(), Files.readAllBytes(from));
     }
 
     /** Stores the id that the cluster assigned. */
     public void setServerId(String id) throws IOException {
-        Path next = root.resolve("server-id.new");
-        Files.writeString(next, id + "\n", StandardCharsets.US_ASCII);
-        Files.move(next, root.resolve("server-id"), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.write(root.resolve("server-id"), (id + "\n").getBytes(StandardCharsets.US_ASCII), "rw-r--r--");
     }
 
     /** Returns this server's id, creating it on the first call. */
@@ -148,22 +143,17 @@ public final class DataDir implements AutoCloseable {
                 return id;
             }
             String id = ids.next("srv");
-            Path next = root.resolve("server-id.new");
-            Files.writeString(next, id + "\n", StandardCharsets.US_ASCII);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            setServerId(id);
             return id;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read or write " + file, e);
         }
     }
 
-    /** Atomically replaces a world-readable file. */
+    /** Atomically and durably replaces a world-readable file. */
     public static void publish(Path file, String content) {
         try {
-            Path next = file.resolveSibling(file.getFileName() + ".new");
-            Files.writeString(next, content, StandardCharsets.UTF_8);
-            Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-r--r--"));
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(file, content.getBytes(StandardCharsets.UTF_8), "rw-r--r--");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);
         }

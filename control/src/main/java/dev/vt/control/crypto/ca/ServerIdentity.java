@@ -1,12 +1,11 @@
 package dev.vt.control.crypto.ca;
 
+import dev.vt.images.DurableFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -20,7 +19,8 @@ import java.util.stream.Collectors;
 
 /**
  * A server's key, certificate and trusted CAs for mutual TLS with other servers, stored as three files in the data
- * directory. The certificate is deleted first and written last, so if it exists, all three files exist and match.
+ * directory. All three are staged before any is replaced, and {@link #load} completes a replacement that a crash
+ * interrupted: without an identity, a server cannot reach the others.
  *
  * @param authorities the trusted CAs, starting with the one that signed the certificate
  */
@@ -28,6 +28,7 @@ public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X
     private static final String KEY_FILE = "server.key";
     private static final String CERTIFICATE_FILE = "server.pem";
     private static final String AUTHORITY_FILE = "server-ca.pem";
+    private static final String STAGED = ".next";
 
     public ServerIdentity {
         authorities = List.copyOf(authorities);
@@ -45,10 +46,11 @@ public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X
     /** Returns empty until the first start or a join has created an identity. */
     public static Optional<ServerIdentity> load(Path dataDir) {
         Path certificate = dataDir.resolve(CERTIFICATE_FILE);
-        if (!Files.exists(certificate)) {
-            return Optional.empty();
-        }
         try {
+            installStaged(dataDir);
+            if (!Files.exists(certificate)) {
+                return Optional.empty();
+            }
             String key = Files.readString(dataDir.resolve(KEY_FILE)).replaceAll("-----[A-Z ]+-----|\\s", "");
             return Optional.of(new ServerIdentity(
                     KeyFactory.getInstance("EC")
@@ -76,13 +78,14 @@ public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X
 
     public void save(Path dataDir) {
         try {
-            Files.deleteIfExists(dataDir.resolve(CERTIFICATE_FILE));
-            write(dataDir.resolve(KEY_FILE), pem(key.getEncoded()), "rw-------");
-            write(
+            installStaged(dataDir);
+            stage(dataDir.resolve(KEY_FILE), pem(key.getEncoded()), "rw-------");
+            stage(
                     dataDir.resolve(AUTHORITY_FILE),
                     authorities.stream().map(CertificateAuthority::pem).collect(Collectors.joining()),
                     "rw-r--r--");
-            write(dataDir.resolve(CERTIFICATE_FILE), CertificateAuthority.pem(certificate), "rw-r--r--");
+            stage(dataDir.resolve(CERTIFICATE_FILE), CertificateAuthority.pem(certificate), "rw-r--r--");
+            installStaged(dataDir);
         } catch (IOException e) {
             throw new CertificateAuthorityException("cannot save this server's identity in " + dataDir, e);
         }
@@ -93,12 +96,24 @@ public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X
                 + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der) + "\n-----END PRIVATE KEY-----\n";
     }
 
-    private static void write(Path file, String text, String permissions) throws IOException {
-        Path next = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(next);
-        Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
-        Files.writeString(next, text, StandardCharsets.US_ASCII);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    private static void stage(Path file, String text, String permissions) throws IOException {
+        DurableFiles.write(
+                file.resolveSibling(file.getFileName() + STAGED),
+                text.getBytes(StandardCharsets.US_ASCII),
+                permissions);
+    }
+
+    /** The certificate is staged last and installed last, so its staged file marks a complete set. */
+    private static synchronized void installStaged(Path dataDir) throws IOException {
+        if (!Files.exists(dataDir.resolve(CERTIFICATE_FILE + STAGED))) {
+            return;
+        }
+        for (String name : List.of(KEY_FILE, AUTHORITY_FILE, CERTIFICATE_FILE)) {
+            Path staged = dataDir.resolve(name + STAGED);
+            if (Files.exists(staged)) {
+                DurableFiles.publish(staged, dataDir.resolve(name));
+            }
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
 import dev.vt.control.crypto.ca.ServerTls;
 import dev.vt.control.framework.overview.ActiveProblem;
 import dev.vt.control.framework.overview.Subject;
+import dev.vt.images.DurableFiles;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
@@ -17,7 +18,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
@@ -201,7 +201,7 @@ public final class ApiCertificate implements AutoCloseable {
                 next,
                 identity.chain().stream().map(CertificateAuthority::pem).collect(Collectors.joining())
                         + "-----BEGIN PRIVATE KEY-----\n" + key + "\n-----END PRIVATE KEY-----\n");
-        Files.move(next, dataDir.resolve(STORED_FILE), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.publish(next, dataDir.resolve(STORED_FILE));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.vt.control.server.launcher;
 
+import dev.vt.images.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -54,7 +54,7 @@ final class JoiningKey {
                         Base64.getEncoder().encodeToString(pair.getPublic().getEncoded()),
                         Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded())),
                 StandardCharsets.US_ASCII);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.publish(next, file);
         return pair;
     }
 

@@ -20,6 +20,7 @@ import dev.vt.eventlog.postgres.EmbeddedPostgres;
 import dev.vt.eventlog.postgres.FileTrees;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.store.LogArchive;
+import dev.vt.images.DurableFiles;
 import dev.vt.kernel.Ids;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +30,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -254,9 +254,7 @@ public final class Backups {
             }
             return;
         }
-        Files.createFile(to, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.write(to, Files.readAllBytes(from));
-        Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("r--------"));
+        DurableFiles.write(to, Files.readAllBytes(from), "r--------");
     }
 
     private BackupKey key(BackupOptions options) throws IOException {

@@ -3,11 +3,13 @@ package dev.vt.control.cluster.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vt.testkit.SyncedFiles;
 import dev.vt.testkit.TestIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +27,24 @@ class DataDirTest {
         }
         try (DataDir dataDir = DataDir.open(root)) {
             assertThat(dataDir.serverId(ids)).isEqualTo(first);
+        }
+    }
+
+    @Test
+    void eachFileIsSyncedBeforeItsRenameAndTheDirectoryAfterIt() throws Exception {
+        Path key = Files.writeString(temporary.resolve("key"), "key");
+        try (DataDir dataDir = DataDir.open(temporary.resolve("data"))) {
+            Path root = dataDir.root();
+            List<String> synced = SyncedFiles.during(root, () -> {
+                dataDir.serverId(new TestIds());
+                dataDir.takeMasterKey(key);
+                dataDir.recover();
+                dataDir.recovered();
+            });
+
+            assertThat(String.join(" ", synced)).matches("(\\.new-\\d+ data ){3}data");
+            assertThat(Files.getPosixFilePermissions(dataDir.masterKey()))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }
     }
 
