@@ -133,10 +133,13 @@ step_backups() {
   restorable_now $original
   run 0 $original 'vt nodes label first saved=yes'
   ids $original >"$home/ids"
-  local head
+  local head name
   head=$(query $original 'cluster backups status' .item.head_event_id)
   expect_within 300 holds $original 'cluster backups status' ".item | (.last_event_id | tonumber) >= $head and .blobs_queued == 0"
   has_everything $original
+  for name in shop-prod-data machine main; do
+    expect_within 120 holds $original "backups extract $name --recovery-file vt-recovery.json" '.items[0].backup_id'
+  done
 }
 
 step_still_running() {

@@ -12,7 +12,7 @@ machine_controllers=()
 # Selects Debian 13 machines that can run containers after machine_allow_containers. The journeys that use them share one image.
 use_container_machines() {
   machine_suite=trixie
-  machine_packages+=(keepalived restic)
+  machine_packages+=(keepalived)
   machine_controllers=(blkio cpu cpuacct devices freezer memory pids)
   # Container runtimes create a keyring. Debian 13's systemd needs the variable on a build machine with cgroup v1.
   machine_boot_arguments=(--system-call-filter=@keyring SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1)

@@ -1,10 +1,7 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # rented.sh sets the variables, and machines.sh reads those that are set here
 # The machines, and the world around them. The services host is their gateway, and has no route to anywhere else.
 
-machine_suite=trixie
-machine_controllers=(blkio cpu cpuacct devices freezer memory pids)
-# Container runtimes create a keyring. Debian 13's systemd needs the variable on a build machine with cgroup v1.
-machine_boot_arguments=(--system-call-filter=@keyring SYSTEMD_CGROUP_ENABLE_LEGACY_FORCE=1)
+use_container_machines
 
 gateway=192.0.2.$services_host
 public_api=203.0.113.10

@@ -67,7 +67,7 @@ function Figures({ cluster, nodes, edges, lastBackup }: Facts) {
           </Stat>
         ) : (
           <Stat label="Last state backup" value={lastBackup ? <Time value={lastBackup.created_at} /> : 'None'}>
-            {lastBackup ? `Status: ${lastBackup.status}` : <code>vt cluster backups create</code>}
+            {lastBackup ? `Status: ${lastBackup.status}` : <code>vt backups setup</code>}
           </Stat>
         )}
       </div>

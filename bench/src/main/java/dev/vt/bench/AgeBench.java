@@ -1,9 +1,9 @@
 package dev.vt.bench;
 
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.cluster.continuousbackup.Chain;
 import dev.vt.control.cluster.continuousbackup.ChainWriter;
 import dev.vt.control.cluster.continuousbackup.SealedObjects;
-import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.server.Catalogue;
 import dev.vt.control.storage.volumebackup.BackupStores;

@@ -24,7 +24,8 @@ class SparseInputTest {
             }
         }
         try (SparseInput in = new SparseInput(path)) {
-            assertThat(Arrays.mismatch(in.readAllBytes(), Files.readAllBytes(path))).isEqualTo(-1);
+            assertThat(Arrays.mismatch(in.readAllBytes(), Files.readAllBytes(path)))
+                    .isEqualTo(-1);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.vt.backup.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.images.DurableFiles;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Json;
 import java.io.BufferedInputStream;
@@ -86,6 +87,7 @@ public final class BackupFile {
             channel.force(true);
         }
         Files.move(part, file);
+        DurableFiles.syncDirectory(file.toAbsolutePath().resolveSibling("."));
     }
 
     /**

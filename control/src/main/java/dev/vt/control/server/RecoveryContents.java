@@ -5,6 +5,7 @@ import dev.vt.backup.recovery.Catalog;
 import dev.vt.backup.recovery.ClusterAccess;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.backupstore.StoreRecords;
+import dev.vt.control.cluster.membership.ApiName;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.iam.org.Orgs;
@@ -16,6 +17,7 @@ import dev.vt.kernel.ProblemException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -72,12 +74,14 @@ final class RecoveryContents implements Supplier<Map<String, Record>> {
             throw new ProblemException(
                     Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "the master key cannot be exported"));
         }
+        // In Raft mode, the leader may have the name only from another server.
+        Optional<ApiName> shared = ApiName.find(domains.cluster.store).filter(_ -> options.raft() != null);
         return new ClusterAccess(
                 keys.export(),
                 domains.cluster.authorities.get().pem(),
                 serverUrls(),
-                options.registries().domain(),
-                acme.getAsBoolean(),
+                shared.map(ApiName::domain).orElse(options.registries().domain()),
+                shared.map(name -> name.source() == ApiName.Source.ACME).orElse(acme.getAsBoolean()),
                 domains.iam.users.operatorEmails().stream().findFirst().orElse(""));
     }
 

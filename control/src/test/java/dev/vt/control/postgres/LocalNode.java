@@ -38,10 +38,10 @@ final class LocalNode {
     private volatile boolean closed;
 
     LocalNode(TestServer server, Path binaries) throws IOException {
-this(server, binaries, "node-1");
-}
+        this(server, binaries, "node-1");
+    }
 
-LocalNode(TestServer server, Path binaries, String name) throws IOException {
+    LocalNode(TestServer server, Path binaries, String name) throws IOException {
         this.binaries = binaries;
         this.root = Files.createTempDirectory("vt-pg");
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -195,5 +195,7 @@ LocalNode(TestServer server, Path binaries, String name) throws IOException {
         DurableFiles.deleteTree(root);
     }
 
-String id() { return node.id(); }
+    String id() {
+        return node.id();
+    }
 }

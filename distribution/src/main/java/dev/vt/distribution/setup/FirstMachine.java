@@ -3,6 +3,7 @@ package dev.vt.distribution.setup;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.cli.node.JoinCommand;
 import dev.vt.control.network.certificate.ApiCertificate;
+import dev.vt.control.server.launcher.LocalApi;
 import dev.vt.identity.ServerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -170,6 +171,7 @@ final class FirstMachine {
         host.start(Service.SERVER, settings, restart);
         // The server opens the gRPC port last.
         host.await(Service.SERVER, "the server to start", () -> isListening(port("grpc_listen")));
+        host.await(Service.SERVER, "the server to be ready", () -> LocalApi.isReady(dataDir));
     }
 
     /** Returns the domain of apps. An operator's own choice of it is replaced only by {@code --domain}. */

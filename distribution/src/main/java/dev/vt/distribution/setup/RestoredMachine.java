@@ -107,7 +107,7 @@ final class RestoredMachine {
         if (Members.isEnrolled(Service.AGENT)) {
             return;
         }
-        host.await(Service.SERVER, "the server to be ready", () -> LocalApi.isReady(dataDir));
+
         operator.signIn(LocalApi.operatorToken(
                 dataDir, Objects.requireNonNullElse(flags.email, access.operatorEmail()), Clock.systemUTC()));
         if (rehearsal) {

@@ -56,8 +56,7 @@ record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, Li
             out.println(
                     "\nAdd a machine (the token works once, for an hour; 'vt nodes tokens create' prints another):\n  "
                             + cluster.joinCommand());
-            out.println(
-                    "\nAdd two servers, so that the cluster survives the loss of one:\n  sudo vt setup --add-servers 2");
+            out.println("\nFor high availability, start by adding two machines:\n  sudo vt setup --add-servers 2");
             if (cluster.recoveryFile() != null) {
                 out.println("\nMove " + cluster.recoveryFile()
                         + " to a safe place off this machine. It restores and decrypts every backup.");

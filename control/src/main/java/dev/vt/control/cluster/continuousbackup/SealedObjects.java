@@ -1,8 +1,8 @@
 package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.backup.format.BackupFile;
+import dev.vt.backup.format.BackupFormatException;
 import dev.vt.backup.objectstore.ObjectStore;
-import dev.vt.control.cluster.backup.BackupFormatException;
 import dev.vt.control.cluster.backup.BackupKey;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.images.registry.BlobRef;

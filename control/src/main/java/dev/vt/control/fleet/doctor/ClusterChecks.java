@@ -93,7 +93,8 @@ final class ClusterChecks {
                                 "voters",
                                 server.voter() ? Check.Verdict.FAIL : Check.Verdict.WARN,
                                 "server " + server.name() + " is unreachable",
-                                "on that server: systemctl status vt-server")
+                                "on that server: systemctl status vt-server; if it is lost for good: vt cluster remove "
+                                        + server.name())
                         .about(Subject.Kind.SERVER, server.name())));
         long voters = facts.servers().stream().filter(Servers.Server::voter).count();
         if (voters < MIN_VOTERS) {
@@ -107,7 +108,7 @@ final class ClusterChecks {
                     voters + " voters survive no more failures than " + (voters - 1),
                     "vt config set raft.desired_voters=" + (voters - 1)));
         }
-        return orOk(found, "voters", voters + " voters; the cluster survives the loss of " + (voters - 1) / 2);
+        return orOk(found, "voters", voters + " voters; the API survives the loss of " + (voters - 1) / 2);
     }
 
     private static List<Check> nodes(Facts facts) {

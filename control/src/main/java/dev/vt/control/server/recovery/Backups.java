@@ -23,6 +23,7 @@ import dev.vt.eventlog.postgres.EmbeddedPostgres;
 import dev.vt.eventlog.postgres.FileTrees;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.store.LogArchive;
+import dev.vt.images.DurableFiles;
 import dev.vt.kernel.Ids;
 import dev.vt.kernel.IoErrors;
 import java.io.IOException;
@@ -33,7 +34,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -281,9 +281,7 @@ public final class Backups {
             }
             return;
         }
-        Files.createFile(to, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.write(to, Files.readAllBytes(from));
-        Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("r--------"));
+        DurableFiles.write(to, Files.readAllBytes(from), "r--------");
     }
 
     private BackupKey key(BackupOptions options) throws IOException {

@@ -1,8 +1,8 @@
 package dev.vt.control.storage.vmbackup;
 
 import dev.vt.api.node.VmBackupJob;
-import dev.vt.control.cluster.backupstore.Rehearsal;
 import dev.vt.backup.recovery.Catalog;
+import dev.vt.control.cluster.backupstore.Rehearsal;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vm.state.VmRestore;

@@ -3,8 +3,8 @@ package dev.vt.control.cluster.continuousbackup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.vt.control.cluster.backup.BackupFormatException;
-import dev.vt.control.cluster.objectstore.ObjectStore;
+import dev.vt.backup.format.BackupFormatException;
+import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.storage.volumebackup.BackupStores;
 import dev.vt.eventlog.ProjectionSet;

@@ -20,9 +20,15 @@ class StoreListTest {
 
     @Test
     void aRecoveryFileCountsOnlyForTheStoreThatItNames() {
-        List<StoreRecords.RecoveryKey> keys = List.of(new StoreRecords.RecoveryKey("rk_1", "", BUCKET, Instant.EPOCH, false));
-        assertThat(StoreStatus.of(ENTRIES.reversed(), keys, false, _ -> false).risk()).isNull();
-        assertThat(StoreStatus.of(ENTRIES, keys, false, _ -> false).risk()).extracting("code").isEqualTo(StoreStatus.Code.NO_RECOVERY_FILE);
-        assertThat(StoreStatus.of(ENTRIES, keys, false, _ -> true).risk()).extracting("code").isEqualTo(StoreStatus.Code.STORE_ON_MACHINE);
+        List<StoreRecords.RecoveryKey> keys =
+                List.of(new StoreRecords.RecoveryKey("rk_1", "", BUCKET, Instant.EPOCH, false));
+        assertThat(StoreStatus.of(ENTRIES.reversed(), keys, false, _ -> false).risk())
+                .isNull();
+        assertThat(StoreStatus.of(ENTRIES, keys, false, _ -> false).risk())
+                .extracting("code")
+                .isEqualTo(StoreStatus.Code.NO_RECOVERY_FILE);
+        assertThat(StoreStatus.of(ENTRIES, keys, false, _ -> true).risk())
+                .extracting("code")
+                .isEqualTo(StoreStatus.Code.STORE_ON_MACHINE);
     }
 }
