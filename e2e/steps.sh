@@ -200,15 +200,15 @@ step_volume() {
   local first
   first=$(keeper_id)
   expect_exit 0 vt_dev exec "$first" "${keeper[@]}" --no-tty -- sh -c 'echo written once > /data/file'
-  expect_exit 0 vt_dev volumes resize keeper-prod-data --org dev --size 2Gi --yes --wait
+  expect_exit 0 vt_dev volumes resize keeper-prod-data --org dev --size 1200Mi --yes --wait
   expect_exit 0 vt_dev exec "$first" "${keeper[@]}" --no-tty -- busybox df -k /data
-  expect_text "$work/out" '/dev/vdc +(19|20)[0-9]{5} '
+  expect_text "$work/out" '/dev/vdc +1[12][0-9]{5} '
   expect_exit 0 vt_dev restart --process keeper "${keeper[@]}" --yes --wait --wait-timeout 5m
   expect_within 60 keeper_id
   [ "$(keeper_id)" != "$first" ] || fail "the instance was not replaced"
   kept || fail "the volume lost what was written to it"
   expect_exit 0 vt_dev exec "$(keeper_id)" "${keeper[@]}" --no-tty -- busybox df -k /data
-  expect_text "$work/out" '/dev/vdc +(19|20)[0-9]{5} '
+  expect_text "$work/out" '/dev/vdc +1[12][0-9]{5} '
   expect_exit 5 vt_dev volumes delete keeper-prod-data --org dev --yes
   expect_text "$work/err" 'volume_in_use'
   touch "$work/volume"
