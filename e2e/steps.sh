@@ -382,17 +382,19 @@ step_canary() {
 step_exec_gigabyte() {
   local id bytes=$((1 << 30)) name pid before after want
   id=$(instance_ids | head -n 1)
-  # It is cut off when there are enough, which is no failure.
-  count() { seq 1 200000000 2> /dev/null || true; }
-  want=$(count | head -c $bytes | sha256sum)
+  # Numbered copies of one block, because an emulated guest needs an hour to count that far.
+  local blocks='busybox seq 1 50000 > "$0"; for n in $(busybox seq 1 465); do echo $n; cat "$0" "$0" "$0" "$0" "$0" "$0" "$0" "$0"; done'
+  count() { sh -c "$blocks" "$work/block"; }
+  [ "$(count | wc -c)" -ge $bytes ] || fail "the stream is shorter than a gigabyte"
+  want=$(count | sha256sum)
   memory() { awk '/^RssAnon/ {print int($2 / 1024)}' "/proc/$(cat "$state_dir/$1.pid")/status"; }
   for name in server agent; do memory $name > "$work/$name.before"; done
   (while sleep 1; do for name in server agent; do memory $name >> "$work/$name.during"; done; done) &
   pid=$!
-  [ "$(vt_dev exec "$id" --org dev --no-tty -- sh -c "busybox seq 1 200000000 | head -c $bytes" | sha256sum)" = "$want" ] ||
+  [ "$(vt_dev exec "$id" --org dev --no-tty -- sh -c "$blocks" /srv/block | sha256sum)" = "$want" ] ||
     fail "what a command wrote did not arrive as it was"
   say "   out: whole"
-  [ "$(count | head -c $bytes | vt_dev exec "$id" --org dev --no-tty -- busybox sha256sum)" = "$want" ] ||
+  [ "$(count | vt_dev exec "$id" --org dev --no-tty -- busybox sha256sum)" = "$want" ] ||
     fail "what a command was sent did not arrive as it was"
   say "   in: whole"
   kill $pid

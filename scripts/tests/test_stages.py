@@ -35,8 +35,8 @@ def test_every_journey_belongs_to_a_stage():
 
 def test_stages_that_share_a_journey_run_all_of_its_steps():
     whole = {journey for journey, arguments in CALLS if not arguments}
-    # Their arguments are not steps.
-    split = {journey for journey, _ in CALLS} - whole - {"e2e/upgrade.sh", "e2e/power-loss.sh"}
+    # Its arguments are not steps.
+    split = {journey for journey, _ in CALLS} - whole - {"e2e/upgrade.sh"}
     assert split
     for journey in split:
         listed = re.search(r"all_steps(?:=\(|\(\) \{\s+printf '%s\\n')([\w\s\\]+)", (ROOT / journey).read_text())[1]
