@@ -57,7 +57,7 @@ store_content() { (cd "$home/services/s3" && sha256sum vt-backups_*.idx); }
 has_everything() {
   expect_equal "$(ids "$1")" "$(cat "$home/ids")" "the ids and names"
   expect_within 300 prints '^in the volume$' in_app "$1" 'cat /data/note'
-  expect_within 300 prints '^in the VM$' in_vm "$1" 'cat /note'
+  expect_within 300 prints '^in the VM$' in_vm "$1" 'cat /srv/note'
   expect_within 300 prints '^1,2$' sql "$1" "SELECT string_agg(n::text, ',' ORDER BY n) FROM ledger"
   expect_within 120 prints 'hello from vt' on $laptop curl -sf --max-time 20 --cacert "$home/cluster-ca.pem" \
     --resolve "shop.apps.internal:443:192.0.2.$1" https://shop.apps.internal/
@@ -88,7 +88,7 @@ step_images() {
   chmod -R a+rX "$ops"/{hello,postgres}
   run 0 $original "vt image push hello $image && vt image push postgres $registry/postgres:1"
   run 0 $original "vt config set postgres.image=$registry/postgres:1 --yes"
-  run 0 $original 'vt nodes label first disk=ssd'
+  run 0 $original 'vt nodes label first zone=a'
 }
 
 step_app() {
@@ -108,7 +108,7 @@ step_database() {
 
 step_machine() {
   run 0 $original "vt vms create machine --image $image --memory 128Mi --disk 1Gi --start $waiting"
-  in_vm $original 'echo in the VM >/note'
+  in_vm $original 'echo in the VM >/srv/note'
 }
 
 step_store() {
@@ -192,7 +192,7 @@ step_restore() {
 step_restored() {
   has_everything $replacement
   expect_within 120 holds $replacement 'doctor --problems' '.items == []'
-  expect_equal "$(query $replacement 'nodes list' '[.items[].labels.disk] | join(",")')" ssd "the label of the only node"
+  expect_equal "$(query $replacement 'nodes list' '[.items[].labels.zone] | join(",")')" a "the label of the only node"
 }
 
 step_repeat() {

@@ -2,7 +2,7 @@
 paths:
   /v1/cluster/backup-store:
     get:
-      operationId: cluster.backup_store.get
+      operationId: backup_store.get
       summary: "Get the backup store, and whether it would outlast the machines"
       responses:
         "200":
@@ -11,7 +11,7 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/BackupStoreStatus" }
     post:
-      operationId: cluster.backup_store.setup
+      operationId: backup_store.setup
       summary: "Test a backup store and use it for new backups; the secret is a recovery file"
       requestBody:
         required: true

@@ -336,7 +336,7 @@ final class ClusterGoldens extends GoldenCases {
                         .on(
                                 "POST /v1/cluster/backup-store",
                                 Fixtures.mutation(
-                                                "cluster.backup_store.setup",
+                                                "backup_store.setup",
                                                 "applied",
                                                 "{\"location\":\"dir:/mnt/nas\"}",
                                                 NONE)

@@ -60,6 +60,7 @@ public final class ControlPlane implements AutoCloseable {
     private final Domains domains;
     private volatile @Nullable ApiCertificate publicCertificate;
     private volatile boolean acme;
+    private volatile boolean rehearsal;
     private final ClusterDomain cluster;
     private final ServerGroup group;
     private final CredentialChanges credentialChanges =
@@ -133,6 +134,7 @@ public final class ControlPlane implements AutoCloseable {
                         domains.schemas,
                         new EventStore.Config(16, cluster.metrics, credentialChanges)));
         running.push(cluster.store);
+        rehearsal = Rehearsal.isOn(cluster.store);
         cluster.time.start();
         running.push(cluster.time);
         cluster.config.start();
@@ -192,7 +194,7 @@ public final class ControlPlane implements AutoCloseable {
      */
     public void startGossip(String host) {
         // The original nodes would accept the messages of a rehearsal.
-        if (!Rehearsal.isOn(cluster.store)) {
+        if (!rehearsal) {
             running.push(domains.fleet.gossip.start(host));
         }
     }
@@ -229,7 +231,7 @@ public final class ControlPlane implements AutoCloseable {
         List<Reconciler> all = new ArrayList<>(domains.reconcilers());
         all.addAll(domains.fleet.reconcilers());
         all.add(rewrapping());
-        if (Rehearsal.isOn(cluster.store)) {
+        if (rehearsal) {
             all.removeIf(reconciler -> !Rehearsal.RECONCILERS.contains(reconciler.name()));
         }
         return all;

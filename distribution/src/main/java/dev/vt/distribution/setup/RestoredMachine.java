@@ -78,10 +78,11 @@ final class RestoredMachine {
 
     Report run(DriverChoice choice) throws IOException, InterruptedException, SetupException {
         choice.check();
-        String dataTime = new RestoredServer(host, file, access, rehearsal).restore();
+        RestoredServer.Marker restored = new RestoredServer(host, file, access, rehearsal).restore();
+        String dataTime = Objects.requireNonNull(restored.dataTime());
         FirstMachine machine = new FirstMachine(host, flags);
         Operator operator = machine.operator();
-        Summary summary = machine.run(choice, dataDir -> prepare(operator, dataDir));
+        Summary summary = machine.run(choice, dataDir -> prepare(operator, dataDir, restored.serverUrls()));
         List<Item> items = new ArrayList<>(
                 List.of(new Item("control plane", file.clusterId(), RestoredItem.RESTORED, dataTime, "")));
         List<JsonNode> replaced = replaced(operator);
@@ -103,7 +104,8 @@ final class RestoredMachine {
     }
 
     /** Deletes the lost nodes before this machine enrolls, because it may have the name or the address of one. */
-    private void prepare(Operator operator, Path dataDir) throws IOException, InterruptedException, SetupException {
+    private void prepare(Operator operator, Path dataDir, List<String> lostServers)
+            throws IOException, InterruptedException, SetupException {
         if (Members.isEnrolled(Service.AGENT)) {
             return;
         }
@@ -114,7 +116,8 @@ final class RestoredMachine {
             operator.call("config", "set", "network.egress=none");
         }
         for (JsonNode node : operator.call("nodes", "list").findPath("items")) {
-            if (rehearsal || (hadServer(node) && !node.path("connected").asBoolean())) {
+            if (rehearsal
+                    || (hadServer(node, lostServers) && !node.path("connected").asBoolean())) {
                 host.step("Replacing node " + node.path("name").asText());
                 operator.call("nodes", "restore", node.path("id").asText(), "--no-wait");
                 host.await(
@@ -137,12 +140,12 @@ final class RestoredMachine {
         }
     }
 
-    private boolean hadServer(JsonNode node) {
+    private static boolean hadServer(JsonNode node, List<String> serverUrls) {
         List<InetAddress> addresses = node.path("underlay")
                 .valueStream()
                 .map(address -> InetAddress.ofLiteral(address.asText()))
                 .toList();
-        return access.serverUrls().stream()
+        return serverUrls.stream()
                 .map(url -> URI.create(url).getHost())
                 .filter(name -> name.matches("[0-9.]+|\\[.*"))
                 .map(InetAddress::ofLiteral)

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,20 +25,24 @@ record RestoredServer(Host host, RecoveryFile file, ClusterAccess access, boolea
     private static final Path MARKER = Service.SERVER.dataDir().resolveSibling("restore.json");
     private static final Path READABLE_COPY = Path.of("/run/vt-recovery.json");
 
-    /** @param dataTime when the lost cluster last wrote to the store; null until the restore is complete */
+    /**
+     * @param dataTime when the lost cluster last wrote to the store; null until the restore is complete
+     * @param serverUrls of the lost servers; in the store, the restored server replaces them with its own
+     */
     @JsonNaming(SnakeCaseStrategy.class)
-    private record Marker(
-            String clusterId, boolean rehearsal, @Nullable String dataTime) {}
+    record Marker(
+            String clusterId, boolean rehearsal, @Nullable String dataTime, List<String> serverUrls) {}
 
-    /** Returns the time of the restored state. */
-    String restore() throws IOException, InterruptedException, SetupException {
+    Marker restore() throws IOException, InterruptedException, SetupException {
         Path dataDir = RoleSettings.of(Service.SERVER).path("data_dir", Service.SERVER.dataDir());
         Optional<Marker> earlier = Files.exists(MARKER) && Files.exists(dataDir.resolve("master.key"))
                 ? Optional.of(Json.read(Files.readAllBytes(MARKER), Marker.class))
                 : Optional.empty();
         String completed = earlier.map(Marker::dataTime).orElse(null);
-        if (completed != null && earlier.equals(Optional.of(new Marker(file.clusterId(), rehearsal, completed)))) {
-            return completed;
+        if (completed != null
+                && earlier.get().clusterId().equals(file.clusterId())
+                && earlier.get().rehearsal() == rehearsal) {
+            return earlier.get();
         }
         if (completed != null
                 || Files.exists(dataDir.resolve(earlier.isPresent() ? "ca.pem" : "master.key"))
@@ -69,12 +74,13 @@ record RestoredServer(Host host, RecoveryFile file, ClusterAccess access, boolea
         runRestore(dataDir);
         host.write(Service.SERVER.configFile(), settings().text().getBytes(StandardCharsets.UTF_8), user);
         host.write(FirstMachine.completionMarker(dataDir), new byte[0], "root");
-        mark(dataTime);
-        return dataTime;
+        return mark(dataTime);
     }
 
-    private void mark(@Nullable String dataTime) throws IOException {
-        host.write(MARKER, Json.bytes(new Marker(file.clusterId(), rehearsal, dataTime)), "root");
+    private Marker mark(@Nullable String dataTime) throws IOException {
+        Marker marker = new Marker(file.clusterId(), rehearsal, dataTime, access.serverUrls());
+        host.write(MARKER, Json.bytes(marker), "root");
+        return marker;
     }
 
     /** Two clusters with the same identity would overwrite each other's backups. */

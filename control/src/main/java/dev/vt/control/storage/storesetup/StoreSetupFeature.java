@@ -65,7 +65,7 @@ public final class StoreSetupFeature implements Feature {
             @Doc("Needed only if the store does not name its region.") @Text(max = 64) @Nullable
             String region,
 
-            @Doc("The certificate of the store's CA, if that is private.") @Text(max = 65536) @Nullable
+            @Doc("The certificate of the store's CA, if that is private.") @Nullable
             String caPem,
 
             @Doc("Makes all earlier recovery files unusable.") @OmitEmpty
@@ -121,7 +121,7 @@ public final class StoreSetupFeature implements Feature {
     public List<Endpoint> endpoints() {
         return List.of(
                 Endpoint.get(
-                                "cluster.backup_store.get",
+                                "backup_store.get",
                                 PATH,
                                 Access.operator("cluster:read"),
                                 _ -> Reply.ok(RecordJson.write(status())))
@@ -130,7 +130,7 @@ public final class StoreSetupFeature implements Feature {
                                 Signature.Kind.GET,
                                 null,
                                 StoreStatus.class)),
-                Endpoint.post("cluster.backup_store.setup", PATH, Access.operator("cluster:admin"), this::setUp)
+                Endpoint.post("backup_store.setup", PATH, Access.operator("cluster:admin"), this::setUp)
                         .withSignature(new Signature(
                                 "Test a backup store and use it for new backups; the secret is a recovery file",
                                 Signature.Kind.CREATE_WITH_SECRET,

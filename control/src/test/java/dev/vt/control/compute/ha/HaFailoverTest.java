@@ -44,7 +44,7 @@ class HaFailoverTest {
     @Test
     void aVmRestartsOnceTheHookHasPoweredOffItsNode() throws IOException {
         server.images().put(IMAGE, "db");
-        assertThat(create("device").json().path("hint").asText()).contains("backup.stores");
+        assertThat(create("device").json().path("hint").asText()).contains("vt backups setup");
         LeaseHolder first = startProtectedVm("device");
         TestReply unscheduled = server.operator()
                 .patch(

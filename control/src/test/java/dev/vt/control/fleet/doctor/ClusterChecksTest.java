@@ -135,7 +135,8 @@ class ClusterChecksTest {
                         servers,
                         new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()),
                         node(Health.ONLINE, "2")))
-                .containsExactly("FAIL voters: on that server: systemctl status vt-server");
+                .containsExactly(
+                        "FAIL voters: on that server: systemctl status vt-server; if it is lost for good: vt cluster remove s2");
     }
 
     @Test

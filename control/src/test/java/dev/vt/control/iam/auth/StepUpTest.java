@@ -34,7 +34,7 @@ class StepUpTest {
             "(members|users|service_principals|enrollment_tokens|servers|cluster\\.(authority|gossip_keys)|auth\\.totp)\\..*"
                     + "|config\\.(set|rollback)|(tokens|cli_sessions)\\.create|auth\\.device\\.decide|(nodes|edges)\\.revoke|nodes\\.delete|orgs\\.delete|secrets\\.export"
                     + "|(roles|grants|access_reviews|sso_providers|sso_identities|group_mappings)\\..*|auth\\.sso\\.link|org_policy\\.set|deploy_approvals\\.(approve|override)"
-                    + "|trust_rules\\.create");
+                    + "|trust_rules\\.create|backup_store\\.setup|node_restores\\.create");
 
     private static final Pattern PARAMETER = Pattern.compile("\\{([^}]*)}");
     private static final String EMAIL = "ada@example.com";

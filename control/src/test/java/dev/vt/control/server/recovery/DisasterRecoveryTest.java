@@ -555,6 +555,13 @@ class DisasterRecoveryTest {
                             .code())
                     .isEqualTo("invalid_argument");
         }
+        ObjectNode withCa = Json.object()
+                .put("location", "s3:https://127.0.0.1:1/bucket")
+                .put("access_key_id", "a")
+                .put("secret_access_key", "b")
+                .put("ca_pem", Files.readString(server.dataDir().resolve("ca.pem")));
+        assertThat(server.operator().post(path, withCa).json().path("detail").asText())
+                .contains("cannot use the store");
         assertThat(get(path).at("/risk/code").asText()).isEqualTo("no_store");
 
         RecoveryFile first = RecoveryFile.read(recoveryFile(Json.object().put("location", "dir:" + store + "/")));

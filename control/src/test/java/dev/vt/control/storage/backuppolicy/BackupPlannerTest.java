@@ -170,7 +170,7 @@ class BackupPlannerTest {
     void theStatusNamesTheMostSeriousProblemAndItsFix() {
         Attempt good = attempt(SUCCEEDED, daysAgo(1));
         assertThat(problem(backedUp("data", 9, drill(SUCCEEDED, 3)), true)).isEmpty();
-        assertThat(problem(backedUp("data", 9, drill(FAILED, 3)), false)).startsWith("NO_STORE vt config set");
+        assertThat(problem(backedUp("data", 9, drill(FAILED, 3)), false)).startsWith("NO_STORE vt backups setup");
         assertThat(problem(subject("data", 9, DAILY, List.of(attempt(RUNNING, NOW), attempt(FAILED, NOW), good)), true))
                 .isEqualTo("BACKUP_FAILED vt volumes backups create data --wait");
         assertThat(problem(subject("data", 9, DAILY, List.of(attempt(SUCCEEDED, daysAgo(3)))), true))

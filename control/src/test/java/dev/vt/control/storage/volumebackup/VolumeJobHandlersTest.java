@@ -14,6 +14,7 @@ import dev.vt.api.proto.JobCredentialsResponse;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.backup.recovery.Catalog;
 import dev.vt.backup.recovery.RecoveryFile;
+import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.testing.LogCapture;
 import dev.vt.control.testing.People;
 import dev.vt.control.testing.Shop;
@@ -696,10 +697,16 @@ class VolumeJobHandlersTest {
                     .isEqualTo(new Catalog.Snapshot(repository, id, SHA, Map.of()));
         });
 
-        shop.client().delete(shop.org() + "/volumes/" + volume + "?with_backups=true");
+        TestReply deleted = shop.client().delete(shop.org() + "/volumes/" + volume + "?with_backups=true");
+        assertThat(deleted.status()).as("%s", deleted).isLessThan(300);
+        Reconciler pruning = server.control().reconcilers().stream()
+                .filter(each -> each.name().equals("volume-backups"))
+                .findFirst()
+                .orElseThrow();
         await(
                 "pruned",
-                () -> get("/volumes/" + volume + "/backups").path("items").isEmpty());
+                () -> pruning.reconcile().changed() == 0
+                        && get("/volumes/" + volume + "/backups").path("items").isEmpty());
         assertThat(catalog(directory).subjects()).isEmpty();
     }
 
