@@ -191,7 +191,7 @@ step_restore() {
 
 step_restored() {
   has_everything $replacement
-  expect_within 120 holds $replacement 'doctor --problems' '.items == []'
+  expect_within 120 prints '^ok +problems +none' as_user_on $replacement 'vt doctor --problems'
   expect_equal "$(query $replacement 'nodes list' '[.items[].labels.zone] | join(",")')" a "the label of the only node"
 }
 

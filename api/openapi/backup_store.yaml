@@ -25,7 +25,7 @@ paths:
                 access_key_id: { type: string, maxLength: 256, description: The default is the one that the cluster has for this location. }
                 secret_access_key: { type: string, maxLength: 256 }
                 region: { type: string, maxLength: 64, description: Needed only if the store does not name its region. }
-                ca_pem: { type: string, maxLength: 65536, description: "The certificate of the store's CA, if that is private." }
+                ca_pem: { type: string, description: "The certificate of the store's CA, if that is private." }
                 revoke_earlier: { type: boolean, description: Makes all earlier recovery files unusable. }
       responses:
         "200":

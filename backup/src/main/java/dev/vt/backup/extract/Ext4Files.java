@@ -88,7 +88,9 @@ final class Ext4Files {
                 return;
             }
             file.seek(JOURNAL_UUID_AT);
-            if (file.readLong() != 0 || file.readLong() != 0) {
+            long high = file.readLong();
+            long low = file.readLong();
+            if (high != 0 || low != 0) {
                 // e2fsck would look for it among the devices of this machine.
                 report("the file system has an external journal");
                 return;

@@ -72,7 +72,6 @@ public final class StorageDomain {
 
     private final ClusterDomain cluster;
     private final ServerContext context;
-    private final AppsDomain apps;
     private final ComputeDomain compute;
     private final VolumeJobs jobs;
     private final FleetDomain fleet;
@@ -90,7 +89,6 @@ public final class StorageDomain {
         this.disks = new NodeDisks(cluster.context.state(), cluster.context.system());
         this.cluster = cluster;
         this.context = cluster.context;
-        this.apps = apps;
         this.compute = compute;
         this.volumes = new Volumes(
                 context.state(),
