@@ -245,6 +245,7 @@ step_s3() {
   rm -f /tmp/seaweedfs-*{18433,18488}.sock /tmp/seaweedfs-*{28433,28488}.sock
 }
 
+# No time is promised: restic has a low priority, and gets little CPU beside another stage.
 back_up_and_restore() { # STORE
   local revision backup restore
   revision=$(vt_dev config get --json | jq -er ".item.resource_version | tonumber")
@@ -253,15 +254,15 @@ back_up_and_restore() { # STORE
   # A new store starts the scheduled backup, and the node runs one backup of a volume at a time.
   expect_within 90 prints '^bak_' vt_dev volumes backups list keeper-prod-data --org dev --format ids
   backup=$(vt_dev volumes backups list keeper-prod-data --org dev --format ids | sed -n 1p)
-  expect_exit 0 vt_dev wait backup "$backup" --org dev --for succeeded --wait-timeout 3m
+  expect_exit 0 vt_dev wait backup "$backup" --org dev --for succeeded --wait-timeout 10m
   expect_exit 0 vt_dev backups create --volume keeper-prod-data --org dev --yes
   backup=$(sed -nE 's/^ +backup +(bak_[0-9a-z]+)$/\1/p' "$work/out")
-  expect_exit 0 vt_dev wait backup "$backup" --org dev --for succeeded --wait-timeout 3m
+  expect_exit 0 vt_dev wait backup "$backup" --org dev --for succeeded --wait-timeout 10m
   drill "$backup"
   expect_exit 0 vt_dev exec "$(keeper_id)" "${keeper[@]}" --no-tty -- sh -c 'echo written later > /data/file'
   expect_exit 0 vt_dev restores create --backup "$backup" --name keeper-restored --org dev --yes
   restore=$(sed -nE 's/^ +restore +(rst_[0-9a-z]+)$/\1/p' "$work/out")
-  expect_exit 0 vt_dev wait restore "$restore" --org dev --for succeeded --wait-timeout 3m
+  expect_exit 0 vt_dev wait restore "$restore" --org dev --for succeeded --wait-timeout 10m
   expect_exit 0 vt_dev scale keeper=0 "${keeper[@]}" --yes --wait --wait-timeout 2m
   expect_exit 0 vt_dev volumes replace keeper-prod-data keeper-restored --org dev --yes
   expect_exit 0 vt_dev scale keeper=1 "${keeper[@]}" --yes --wait --wait-timeout 5m
@@ -275,7 +276,7 @@ drill() { # BACKUP
   expect_exit 0 vt_dev backups verify "$1" --org dev
   restore=$(sed -nE 's/^ +restore +(rst_[0-9a-z]+)$/\1/p' "$work/out")
   made=$(vt_dev restores describe "$restore" --org dev --json | jq -er .item.new_volume_id)
-  expect_exit 0 vt_dev wait restore "$restore" --org dev --for succeeded --wait-timeout 3m
+  expect_exit 0 vt_dev wait restore "$restore" --org dev --for succeeded --wait-timeout 10m
   expect_within 30 freed "$made"
 }
 freed() { local files; files=$(find "$state_dir/agent" -name "*$1*") && [ -z "$files" ]; }
