@@ -29,9 +29,10 @@ max_outage_seconds=15
 all_steps=(machines first app invite second third doctor dns floating health_check lose_first without_first first_returns
   lose_second second_returns lose_third third_returns password certificate)
 
-fetch() { on $laptop curl -sSf --max-time 60 --cacert "$roots" "$@"; }
+# The laptop has curl 8. After a timeout, version 7.88 fails on the next address too.
+fetch() { as_root_on $laptop curl -sSf --max-time 60 "$@"; }
 app_answers() { prints 'hello from vt' fetch "$@" "$(cat "$home/url")"; }
-console_answers() { prints '<title>' fetch "$@" $console/ && prints '"main"' fetch -b "$home/cookies" "$@" $console/v1/orgs; }
+console_answers() { prints '<title>' fetch "$@" $console/ && prints '"main"' fetch -b /root/cookies "$@" $console/v1/orgs; }
 # browser PATH JSON [CURL_OPTION...]
 browser() { fetch -H "Origin: $console" -H 'Content-Type: application/json' "$console$1" -d "$2" "${@:3}"; }
 
@@ -196,7 +197,7 @@ survives_without() {
   local by_dns=(--connect-timeout 4 --max-time 5) by_floating=(--max-time 3 --connect-to "::$floating:")
   [ -f "$home/machine-$1/pid" ] || machine_reboot "$1"
   await_redundancy
-  expect_exit 0 browser /v1/auth/login '{"email": "you@example.test", "password": "correct horse battery"}' -c "$home/cookies"
+  expect_exit 0 browser /v1/auth/login '{"email": "you@example.test", "password": "correct horse battery"}' -c /root/cookies
   lost_at=$(date +%s%3N)
   machine_lose_power "$1"
   recovers app-by-dns 4 app_answers "${by_dns[@]}" & probes+=($!)
