@@ -1,6 +1,5 @@
 import { useGet, type Schema } from '../../api';
 import {
-  Button,
   capitalize,
   Command,
   Empty,
@@ -26,12 +25,8 @@ export function ContinuousBackup() {
       <Loaded query={useGet('/v1/cluster/continuous-backup', {}, { poll: HEARTBEAT_MS })}>
         {(status) =>
           status.state === 'off' ? (
-            <Empty
-              icon="shield"
-              title="No backup store is configured"
-              action={<Button href="/cluster/config?q=backup.">Backup settings</Button>}
-            >
-              Add a store to backup.stores, so that the cluster can be restored after the loss of all servers.
+            <Empty icon="shield" title="No backup store is configured">
+              Set one up under Backups, so that the cluster can be restored after the loss of all servers.
             </Empty>
           ) : (
             <Details status={status} />

@@ -1,6 +1,7 @@
 package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.control.cluster.backupstore.StoreLocality;
 import dev.vt.control.cluster.blob.StoredImages;
 import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.membership.ClusterCondition;
@@ -102,7 +103,11 @@ public final class ContinuousBackupFeature implements Feature {
         return wiring.storeName().get();
     }
 
-    public void updateGauges(ServerMetrics metrics) {
+    public boolean storeIsOnThisMachine() {
+return StoreLocality.firstIsOnThisMachine(wiring.config().get().stores());
+}
+
+public void updateGauges(ServerMetrics metrics) {
         ContinuousBackupStatus status = status();
         boolean off = status.state() == ContinuousBackupStatus.State.OFF;
         metrics.set(

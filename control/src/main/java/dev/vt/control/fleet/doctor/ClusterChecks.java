@@ -36,7 +36,7 @@ final class ClusterChecks {
      * @param problems those of the continuous backup
      * @param store the name of the store that it writes to
      */
-    record BackupFacts(boolean current, List<String> problems, Optional<String> store) {}
+    record BackupFacts(boolean current, List<String> problems, Optional<String> store, boolean storeOnMachine) {}
 
     /**
      * @param version this server's
@@ -288,6 +288,9 @@ final class ClusterChecks {
 
     private static List<Check> backups(Facts facts) {
         BackupFacts backups = facts.backups();
+if (backups.storeOnMachine() && backups.problems().isEmpty()) {
+return List.of(Check.warn("backups", "the backup store is on the server's machine, and would be lost with it", "vt backups setup s3:https://HOST/BUCKET"));
+}
         if (backups.current() || !backups.problems().isEmpty()) {
             List<Check> found = backups.problems().stream()
                     .map(problem -> Check.fail("backups", problem, "vt cluster backups status"))

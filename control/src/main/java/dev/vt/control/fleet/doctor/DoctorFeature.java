@@ -128,7 +128,7 @@ public final class DoctorFeature implements Feature {
                         backups.conditions().stream()
                                 .map(ClusterCondition::detail)
                                 .toList(),
-                        backups.storeName()),
+                        backups.storeName(), backups.storeIsOnThisMachine()),
                 disks.all(),
                 gossip.missingAddress().map(InetAddress::getHostAddress),
                 cluster.time.status(cluster.servers::names),

@@ -583,8 +583,7 @@ public final class Volumes {
         if (stores.isEmpty()) {
             return Optional.of("volumes are not backed up, because the cluster has no backup store" + fix);
         }
-        String location = stores.getFirst().substring(stores.getFirst().indexOf('=') + 1);
-        return StoreLocality.isOnThisMachine(location)
+        return StoreLocality.firstIsOnThisMachine(stores)
                 ? Optional.of(
                         "backups would be lost with the server's machine, because they go to no store outside it" + fix)
                 : Optional.empty();

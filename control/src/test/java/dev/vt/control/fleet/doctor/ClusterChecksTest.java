@@ -56,7 +56,7 @@ class ClusterChecksTest {
 
     @Test
     void aHealthyClusterHasNoFindings() {
-        assertThat(check(3, new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()), node(Health.ONLINE, "2")))
+        assertThat(check(3, new ClusterChecks.BackupFacts(true, List.of(), Optional.empty(), false), node(Health.ONLINE, "2")))
                 .isEmpty();
     }
 
@@ -67,7 +67,7 @@ class ClusterChecksTest {
                 new MachineDisk(ClusterMembers.Kind.NODE, "node_1", "one", new DiskUsage("/n", 20L << 30, 1L << 30)),
                 new MachineDisk(ClusterMembers.Kind.NODE, "node_2", "two", new DiskUsage("/n", 20L << 30, 9L << 30)));
         ClusterMembers members = new ClusterMembers("srv_0", null, List.of(), 0, 0);
-        ClusterChecks.BackupFacts backups = new ClusterChecks.BackupFacts(true, List.of(), Optional.empty());
+        ClusterChecks.BackupFacts backups = new ClusterChecks.BackupFacts(true, List.of(), Optional.empty(), false);
         assertThat(ClusterChecks.of(new ClusterChecks.Facts(
                         NOW,
                         "2",
@@ -104,7 +104,7 @@ class ClusterChecksTest {
                 List.of(),
                 List.of(node),
                 new ClusterMembers("srv_0", null, List.of(), 0, 0),
-                new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()),
+                new ClusterChecks.BackupFacts(true, List.of(), Optional.empty(), false),
                 List.of(),
                 Optional.of("192.0.2.1"),
                 Optional.empty(),
@@ -133,7 +133,7 @@ class ClusterChecksTest {
 
         assertThat(check(
                         servers,
-                        new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()),
+                        new ClusterChecks.BackupFacts(true, List.of(), Optional.empty(), false),
                         node(Health.ONLINE, "2")))
                 .containsExactly(
                         "FAIL voters: on that server: systemctl status vt-server; if it is lost for good: vt cluster remove s2");
@@ -143,7 +143,7 @@ class ClusterChecksTest {
     void aContinuousBackupThatIsBehindFails() {
         assertThat(check(
                         3,
-                        new ClusterChecks.BackupFacts(false, List.of("behind"), Optional.of("offsite")),
+                        new ClusterChecks.BackupFacts(false, List.of("behind"), Optional.of("offsite"), false),
                         node(Health.ONLINE, "2")))
                 .containsExactly("FAIL backups: vt cluster backups status");
     }
@@ -152,16 +152,22 @@ class ClusterChecksTest {
     void aStoreWithoutABackupYetIsNotReportedAsMissing() {
         assertThat(check(
                         3,
-                        new ClusterChecks.BackupFacts(false, List.of(), Optional.of("offsite")),
+                        new ClusterChecks.BackupFacts(false, List.of(), Optional.of("offsite"), false),
                         node(Health.ONLINE, "2")))
                 .containsExactly("WARN backups: vt cluster backups status");
     }
 
     @Test
-    void eachFindingHasAFix() {
+    void aStoreOnTheServersMachineIsNotOk() {
+assertThat(check(3, new ClusterChecks.BackupFacts(true, List.of(), Optional.of("local"), true), node(Health.ONLINE, "2")))
+.containsExactly("WARN backups: vt backups setup s3:https://HOST/BUCKET");
+}
+
+@Test
+void eachFindingHasAFix() {
         assertThat(check(
                         4,
-                        new ClusterChecks.BackupFacts(false, List.of(), Optional.empty()),
+                        new ClusterChecks.BackupFacts(false, List.of(), Optional.empty(), false),
                         node(Health.OFFLINE, "2"),
                         node(
                                 Health.ONLINE,
@@ -182,7 +188,7 @@ class ClusterChecksTest {
         NodeSignals signals = node(Health.ONLINE, "2").signals();
         assertThat(check(
                         3,
-                        new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()),
+                        new ClusterChecks.BackupFacts(true, List.of(), Optional.empty(), false),
                         new ClusterChecks.NodeFacts("one", Health.ONLINE, "2", false, false, signals)))
                 .containsExactly("WARN ports: vt nodes set-address one ADDRESS");
     }
