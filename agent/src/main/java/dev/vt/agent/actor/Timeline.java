@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/** A clock with timed waits, which tests can advance. Implementations are thread-safe. */
+/**
+ * A clock for timers, which tests can advance. It ignores steps of the system clock, which would otherwise end all waits or stall them.
+ * Implementations are thread-safe.
+ */
 public interface Timeline extends InstantSource {
     Duration MAX_WAIT = Duration.ofSeconds(10);
 
@@ -18,18 +21,34 @@ public interface Timeline extends InstantSource {
      */
     void await(Lock lock, Condition condition, Instant until) throws InterruptedException;
 
-    /** Returns the system clock. */
+    /** Returns the time for reports and logs, which follows steps of the system clock. */
+    default Instant wallTime() {
+        return instant();
+    }
+
     static Timeline system() {
+        return startingAt(InstantSource.system());
+    }
+
+    /** Returns a timeline that starts at the clock's current time. */
+    static Timeline startingAt(InstantSource wallClock) {
+        long startNanos = System.nanoTime();
+        Instant start = wallClock.instant();
         return new Timeline() {
             @Override
             public Instant instant() {
-                return Instant.now();
+                return start.plusNanos(System.nanoTime() - startNanos);
+            }
+
+            @Override
+            public Instant wallTime() {
+                return wallClock.instant();
             }
 
             @Override
             @SuppressWarnings("WaitNotInLoop") // The contract requires the caller to loop.
             public void await(Lock lock, Condition condition, Instant until) throws InterruptedException {
-                // Bound each wait so that the caller notices a step of the clock.
+                // A wait until Instant.MAX would overflow.
                 Instant now = instant();
                 Instant atLatest = now.plus(MAX_WAIT);
                 Duration wait = Duration.between(now, until.isBefore(atLatest) ? until : atLatest);

@@ -70,7 +70,7 @@ final class InstanceState {
     private void report(InstanceRecord of, ReportedStatus status) {
         BootRecord boot = of.boot();
         InstanceReport report =
-                new InstanceReport(of.id(), status, node.timeline().instant(), boot == null ? Map.of() : boot.marks());
+                new InstanceReport(of.id(), status, node.timeline().wallTime(), boot == null ? Map.of() : boot.marks());
         node.outbox().report(report, () -> mailbox.send(new InstanceMessage.Acknowledged(status)));
     }
 }

@@ -539,7 +539,7 @@ public final class Instances {
                         new InstanceReport(
                                 record.id(),
                                 ReportedStatus.of(record),
-                                node.timeline().instant(),
+                                node.timeline().wallTime(),
                                 Map.of()),
                         () -> {});
     }

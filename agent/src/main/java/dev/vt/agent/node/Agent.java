@@ -203,7 +203,7 @@ public final class Agent implements AutoCloseable {
                 options.runDir().resolve("secrets").resolve(ScratchDisks.IN_MEMORY));
         this.secrets = new SecretVersions(options.runDir().resolve("secrets"), servers);
         Path logDirectory = options.dataDir().resolve("logs");
-        this.logs = new LogStore(logDirectory, timeline, this::redacted, LogLimits.of(logDirectory));
+        this.logs = new LogStore(logDirectory, timeline::wallTime, this::redacted, LogLimits.of(logDirectory));
         this.backups = new ResticEngine(options.runDir().resolve("secrets"));
         Pools pools = new Pools(options.pools(), identity.nodeId(), options.dataDir(), options.runDir());
         this.unattachedDisks = new UnattachedDisks(pools, outbox, timeline);
@@ -523,7 +523,7 @@ public final class Agent implements AutoCloseable {
             membership.missingAddress().ifPresent(missing -> observed.set(MissingAddress.FIELD, Json.toTree(missing)));
             return membership
                     .describe(Heartbeat.newBuilder())
-                    .setReportedAt(timeline.instant().toString())
+                    .setReportedAt(timeline.wallTime().toString())
                     .setCursorEventId(planApplier.cursor())
                     .setObservedJson(ByteString.copyFrom(Json.bytes(observed)))
                     .build();

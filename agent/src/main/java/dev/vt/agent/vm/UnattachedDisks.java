@@ -70,7 +70,7 @@ public final class UnattachedDisks {
             return false;
         }
         log.info("disk deleted disk={} pool={}", disk.diskId(), pool.name());
-        outbox.report(new VolumeReport(disk.diskId(), "deleted", "", "", 0, timeline.instant()), () -> {});
+        outbox.report(new VolumeReport(disk.diskId(), "deleted", "", "", 0, timeline.wallTime()), () -> {});
         return true;
     }
 }

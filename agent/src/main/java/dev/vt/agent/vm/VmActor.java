@@ -418,7 +418,7 @@ final class VmActor {
     }
 
     private JobReport jobReport(String jobId, JobResult end) {
-        return new JobReport(jobId, end.isSuccess() ? "succeeded" : "failed", end, timeline.instant());
+        return new JobReport(jobId, end.isSuccess() ? "succeeded" : "failed", end, timeline.wallTime());
     }
 
     /** Records the epoch of a run that was stopped before it reached this node, so that it cannot start later. */

@@ -472,7 +472,7 @@ final class VolumeActor {
                                 of.reason(),
                                 of.detail(),
                                 of.sizeBytes(),
-                                node.timeline().instant()),
+                                node.timeline().wallTime()),
                         () -> deliver(new VolumeMessage.StatusAcknowledged(status)));
     }
 

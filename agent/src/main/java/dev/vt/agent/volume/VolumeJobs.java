@@ -266,7 +266,7 @@ final class VolumeJobs {
         String status = of.end() == null ? "running" : end.isSuccess() ? "succeeded" : "failed";
         node.outbox()
                 .report(
-                        new JobReport(of.id(), status, end, node.timeline().instant()),
+                        new JobReport(of.id(), status, end, node.timeline().wallTime()),
                         () -> listener.acknowledged(of.id(), end));
     }
 }

@@ -35,7 +35,7 @@ record EndpointChoice(int index, Instant since) {
         if (fresh || candidates.isEmpty()) {
             return new EndpointChoice(index, now);
         }
-        if (index >= candidates.size()) {
+        if (index >= candidates.size() || since.isAfter(now)) {
             return first(now);
         }
         return since.plus(ATTEMPT_TIME).isAfter(now) ? this : new EndpointChoice((index + 1) % candidates.size(), now);
