@@ -35,7 +35,7 @@ public final class Servers {
      * @param condition the code of its current problem; empty if there is none
      * @param zone its failure domain; empty if not set
      * @param region empty if the server has none
-     * @param addresses empty for a server that joined in direct mode, without addresses
+     * @param addresses empty for a server in direct mode
      */
     public record Server(
             String id,
@@ -201,6 +201,12 @@ public final class Servers {
     static NewEvent eligibility(String id, boolean eligible) {
         return new NewEvent(
                 key(id), "server.eligibility_changed", Owner.NONE, Json.object().put("voter_eligible", eligible));
+    }
+
+    static NewEvent addressesSet(String id, List<String> addresses) {
+        ObjectNode payload = Json.object();
+        addresses.forEach(payload.putArray("addresses")::add);
+        return new NewEvent(key(id), "server.addresses_set", Owner.NONE, payload);
     }
 
     static NewEvent zone(String id, String zone) {
