@@ -3,7 +3,7 @@ paths:
   /v1/backup-status:
     get:
       operationId: backup_status.list
-      summary: "List the backup status of the volumes, VMs and sites that the caller may read"
+      summary: "List the backup status of the databases, volumes, VMs and sites that the caller may read"
       responses:
         "200":
           description: One page of results
@@ -229,7 +229,7 @@ components:
     BackupStatus:
       type: object
       properties:
-        kind: { enum: [volume, vm, site] }
+        kind: { enum: [volume, vm, site, database] }
         id: { type: string }
         name: { type: string }
         org_id: { type: string, description: Absent for a VM. }

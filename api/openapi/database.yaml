@@ -34,6 +34,12 @@ paths:
                 disk_bytes: { type: integer, minimum: 1073741824, maximum: 70368744177664, description: The default is 10 GiB. }
                 standby: { type: boolean, description: Whether to run a synchronous standby on another node. }
                 region: { type: string, maxLength: 32, pattern: "^[a-z](?:[a-z0-9-]{0,30}[a-z0-9])?$", description: "The default is the cluster's default region." }
+                settings:
+                  type: object
+                  propertyNames: { maxLength: 63 }
+                  additionalProperties: { type: string, maxLength: 200 }
+                  description: "PostgreSQL parameters, such as work_mem."
+                allow_create_database: { type: boolean, description: "Whether apps may create further databases, for example for tests." }
               required: [project_id, name]
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
@@ -68,6 +74,35 @@ paths:
                 disk_bytes: { type: integer, minimum: 1073741824, maximum: 70368744177664, description: It can only grow. }
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/settings:
+    patch:
+      operationId: databases.configure
+      summary: "Change the settings of a database, and restart it if they need that"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                settings:
+                  type: object
+                  propertyNames: { maxLength: 63 }
+                  additionalProperties: { type: string, maxLength: 200 }
+                  description: The PostgreSQL parameters to change. An empty value restores the default.
+                allow_create_database: { type: boolean, description: "Whether apps may create further databases, for example for tests." }
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/activity:
+    get:
+      operationId: databases.activity
+      summary: "Get the sessions, lock waits, slowest queries and largest tables of a database"
+      responses:
+        "200":
+          description: The resource
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/DatabaseActivity" }
   /v1/orgs/{org_id}/databases/{database_id}/upgrade:
     post:
       operationId: databases.upgrade
@@ -163,6 +198,12 @@ paths:
       summary: "Remove the role, network access and secret of an environment"
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/attachments/{env_id}/rotate:
+    post:
+      operationId: databases.rotate
+      summary: Give an attached environment a new role and password
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
   /v1/orgs/{org_id}/databases/{database_id}/restore:
     post:
       operationId: databases.restore
@@ -221,6 +262,7 @@ components:
         env_id: { $ref: "#/components/schemas/Id" }
         variable: { type: string, description: The secret that holds the URL. }
         ready: { type: boolean, description: Whether its role is known to exist. }
+        rotating: { type: boolean, description: Whether its previous password is still valid. }
       required: [env_id, variable, ready]
     DatabaseBackupGap:
       type: object
@@ -283,6 +325,21 @@ components:
         node: { type: string, description: The node of the primary. }
         region: { type: string, description: The region of the primary. }
         standby: { $ref: "#/components/schemas/DatabaseStandby" }
+        settings:
+          type: object
+          additionalProperties: { type: string }
+          description: "The PostgreSQL parameters that differ from vt's defaults."
+        allow_create_database: { type: boolean, description: Whether apps may create further databases. }
+        pending_restart:
+          type: array
+          items: { type: string }
+          description: The parameters that ALTER SYSTEM has changed and that need a restart.
+        settings_error: { type: string, description: Why the last change of a parameter was reverted. }
+        upgrade_error: { type: string, description: Why the last upgrade was reverted. }
+        stale_collations:
+          type: array
+          items: { type: string }
+          description: "The collations whose version has changed, so that indexes must be rebuilt."
         attachments:
           type: array
           items: { $ref: "#/components/schemas/DatabaseAttachment" }
@@ -291,6 +348,53 @@ components:
         last_import: { $ref: "#/components/schemas/DatabaseRun" }
         last_drill: { $ref: "#/components/schemas/DatabaseRun" }
       required: [id, resource_version, created_at, updated_at, name, status, host, image, memory_bytes, disk_bytes, server_app, attachments, backup]
+    DatabaseSession:
+      type: object
+      properties:
+        pid: { type: integer }
+        role: { type: string }
+        application: { type: string }
+        state: { type: string }
+        seconds: { type: integer, description: "The age of its transaction, or how long it has been idle." }
+        blocked_by:
+          type: array
+          items: { type: integer }
+          description: The sessions whose locks it waits for.
+        query: { type: string }
+      required: [pid, role, application, state, seconds, blocked_by, query]
+    DatabaseQuery:
+      type: object
+      properties:
+        query: { type: string }
+        calls: { type: integer }
+        total_ms: { type: integer }
+        mean_ms: { type: integer }
+        max_ms: { type: integer }
+      required: [query, calls, total_ms, mean_ms, max_ms]
+    DatabaseTable:
+      type: object
+      properties:
+        name: { type: string }
+        estimated_rows: { type: integer }
+        size_bytes: { type: integer, description: "With its indexes. While the table is locked, an estimate without them." }
+      required: [name, estimated_rows, size_bytes]
+    DatabaseActivity:
+      type: object
+      properties:
+        connections: { type: integer }
+        max_connections: { type: integer }
+        sessions:
+          type: array
+          items: { $ref: "#/components/schemas/DatabaseSession" }
+          description: "At most 100: first those that block others, then those that wait for a lock."
+        slowest_queries:
+          type: array
+          items: { $ref: "#/components/schemas/DatabaseQuery" }
+          description: The ten with the most total time. Absent unless pg_stat_statements is loaded.
+        largest_tables:
+          type: array
+          items: { $ref: "#/components/schemas/DatabaseTable" }
+      required: [connections, max_connections, sessions, largest_tables]
     DatabaseLogin:
       type: object
       properties:

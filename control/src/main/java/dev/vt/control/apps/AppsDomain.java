@@ -127,10 +127,12 @@ public final class AppsDomain {
     /**
      * @param processesWithVolumes returns the process types of an environment that have a volume attached
      * @param secretsInUse reports which secret versions instances still use
+     * @param databaseLogins returns the roles and passwords with which an environment connects to its databases
      */
     public List<Feature> features(
             Function<String, Set<String>> processesWithVolumes,
             Predicate<String> secretsInUse,
+            Function<String, List<String>> databaseLogins,
             ProcessLoad.Source loads) {
         StateReader state = context.state();
         Mutations mutations = context.mutations();
@@ -157,6 +159,7 @@ public final class AppsDomain {
                         cluster.keys,
                         context.random(),
                         secretsInUse,
+                        databaseLogins,
                         result -> cluster.metrics.count(Families.SECRET_SETS, result)),
                 registry);
     }

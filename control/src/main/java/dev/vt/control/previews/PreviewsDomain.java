@@ -8,6 +8,7 @@ import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.network.route.Routes;
 import dev.vt.control.postgres.api.TemporaryForks;
+import dev.vt.control.postgres.lifecycle.DatabaseReferences;
 import dev.vt.control.previews.policy.PreviewPolicies;
 import dev.vt.control.previews.policy.PreviewPolicyFeature;
 import dev.vt.control.previews.preview.PreviewFeature;
@@ -40,6 +41,10 @@ public final class PreviewsDomain {
                 deploys,
                 forks);
         return List.of(new PreviewPolicyFeature(context, apps, policies, forks), new PreviewFeature(services));
+    }
+
+    public static DatabaseReferences databaseReferences(ClusterDomain cluster) {
+        return new PreviewPolicies(cluster.context, cluster.keys)::moveSource;
     }
 
     /** Tests whether an environment, given by its id, is or was the template of previews. */

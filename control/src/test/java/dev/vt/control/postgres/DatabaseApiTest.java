@@ -11,6 +11,7 @@ import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -76,6 +77,21 @@ class DatabaseApiTest {
         assertThat(client.put(attachment(shop, two), Json.object()).receiptStatus())
                 .isEqualTo("applied");
         assertThat(policies(shop)).hasSize(1);
+    }
+
+    @Test
+    void settingsThatCouldRunCodeOrBreakBackupsAreRefused() {
+        Shop shop = Shop.on(server);
+        String path = shop.org() + "/databases/" + create(shop, "main").id() + "/settings";
+        Map.of("archive_command", "true", "fsync", "off", "work_men", "1MB", "work_mem", "1\n2", "shared_preload_libraries", "/tmp/own")
+                .forEach((name, value) -> {
+                    ObjectNode body = Json.object();
+                    body.putObject("settings").put(name, value);
+                    assertThat(shop.client().patch(path, body).code()).as(name).isEqualTo("invalid_argument");
+                });
+        JsonNode valid = Json.parse("{\"settings\": {\"work_mem\": \"8MB\"}}");
+        assertThat(shop.client().patch(path, valid).receiptStatus()).isEqualTo("applied");
+        assertThat(shop.client().patch(path, valid).receiptStatus()).isEqualTo("unchanged");
     }
 
     @Test

@@ -8,58 +8,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Scrubs and converts databases on PostgreSQL 17, the default version, which micromamba installs. */
+/** Scrubs and converts databases. */
 @Tag("roles")
-@SuppressWarnings("NullAway.Init")
-class DatabaseCopiesTest extends RunningDatabases {
+class DatabaseCopiesTest extends RunningPostgres17 {
     private static final String MARK = "confidential_";
     private static final String SEARCH = """
             SELECT concat_ws(',', to_tsvector('a “green” door') @@ plainto_tsquery('green'),
               to_tsvector('simple', 'Über') @@ plainto_tsquery('simple', 'über'), similarity('Αθήνα', 'Αθήνα'))""";
-
-    @TempDir
-    static Path installation;
-
-    @BeforeAll
-    static void install() throws IOException, InterruptedException {
-        Files.setPosixFilePermissions(installation, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Path log = installation.resolve("log");
-        Process micromamba = new ProcessBuilder(
-                        "micromamba",
-                        "create",
-                        "-yqp",
-                        installation + "/17",
-                        "--override-channels",
-                        "-c",
-                        "conda-forge",
-                        "postgresql=17")
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        if (!micromamba.waitFor(Duration.ofMinutes(5))) {
-            micromamba.destroyForcibly();
-        }
-        assertThat(micromamba.waitFor()).as("%s", Files.readString(log)).isZero();
-    }
-
-    @Override
-    Path binaries() {
-        return installation.resolve("17/bin");
-    }
-
-    private String instance(String path) {
-        return get(path).path("instance_id").asText();
-    }
 
     private String scrub(String source, String name, String script, String status) {
         return restore(

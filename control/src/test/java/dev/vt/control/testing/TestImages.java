@@ -53,6 +53,14 @@ public final class TestImages implements ImageSource {
         return digest;
     }
 
+    /** Stores an image that declares a major version of PostgreSQL. */
+    public void putPostgres(String reference, int major) {
+        String digest = put(reference, reference);
+        ImageConfig config = new ImageConfig(
+                "linux", "amd64", List.of("postgres"), List.of(), List.of("PG_MAJOR=" + major), "/", null, null, List.of());
+        images.put(reference, new ReleaseImage(digest, List.of(new ReleaseImage.PlatformDigest("linux", "amd64", digest)), Json.toTree(config)));
+    }
+
     @Override
     public ReleaseImage resolve(String reference, RegistryCredentials credentials, RegistryRoute route) {
         ReleaseImage image = images.get(reference);

@@ -1,18 +1,23 @@
 package dev.vt.control.apps.secret;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBytes;
 import dev.vt.manifest.secrets.SecretFinding;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +52,42 @@ final class SecretEdit {
         Map<String, @Nullable SecretBytes> merged = new TreeMap<>(old.values());
         merged.putAll(values);
         return replaced(merged);
+    }
+
+    static boolean contains(@Nullable SecretBytes value, String text) {
+        return value != null && indexOf(value.reveal(), text.getBytes(UTF_8), 0) >= 0;
+    }
+
+    /** Returns the old values with each occurrence of a text replaced. */
+    static SecretBundle substituted(SecretBundle old, Map<String, String> replacements) {
+        Map<String, SecretBytes> values = new TreeMap<>();
+        old.values().forEach((key, value) -> values.put(key, SecretBytes.copyOf(value.reveal())));
+        replacements.forEach((from, to) ->
+                values.replaceAll((_, value) -> substituted(value, from.getBytes(UTF_8), to.getBytes(UTF_8))));
+        return accepted(values);
+    }
+
+    /** Takes ownership of the value. */
+    private static SecretBytes substituted(SecretBytes value, byte[] from, byte[] to) {
+        SecretBytes result = value;
+        for (int at = indexOf(result.reveal(), from, 0); at >= 0; at = indexOf(result.reveal(), from, at + to.length)) {
+            try (SecretBytes previous = result) {
+                int rest = previous.size() - at - from.length;
+                result = SecretBytes.owning(ByteBuffer.allocate(at + to.length + rest)
+                        .put(previous.reveal(), 0, at)
+                        .put(to)
+                        .put(previous.reveal(), at + from.length, rest)
+                        .array());
+            }
+        }
+        return result;
+    }
+
+    private static int indexOf(byte[] bytes, byte[] part, int start) {
+        return IntStream.rangeClosed(start, bytes.length - part.length)
+                .filter(at -> Arrays.equals(bytes, at, at + part.length, part, 0, part.length))
+                .findFirst()
+                .orElse(-1);
     }
 
     static Comparison compare(SecretBundle before, SecretBundle after) {

@@ -15,6 +15,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Registers the endpoints, events, views and reconciler of secrets. */
@@ -37,12 +38,13 @@ public final class SecretFeature implements Feature {
             KeyWrapper wrapper,
             SecureRandom random,
             Predicate<String> used,
+            Function<String, List<String>> databaseLogins,
             Consumer<String> outcomes) {
         this.secrets = secrets;
         SecretVault vault = new SecretVault(state, wrapper);
         SecretWriter writer = new SecretWriter(state, wrapper, random);
         this.handlers =
-                new SecretHandlers(mutations, system, clock, state, envs, secrets, vault, writer, random, outcomes);
+                new SecretHandlers(mutations, system, clock, state, envs, secrets, vault, writer, random, databaseLogins, outcomes);
         this.shredder = new SecretShredder(state, system, secrets, vault, used);
     }
 

@@ -6,6 +6,7 @@ import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
+import dev.vt.control.crypto.masterkey.SealBrokenException;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
@@ -18,6 +19,7 @@ import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Mutations;
@@ -92,6 +94,7 @@ final class SecretHandlers {
     private final SecretVault vault;
     private final SecretWriter writer;
     private final SecureRandom random;
+    private final Function<String, List<String>> databaseLogins;
 
     private final Consumer<String> outcomes;
 
@@ -105,6 +108,7 @@ final class SecretHandlers {
             SecretVault vault,
             SecretWriter writer,
             SecureRandom random,
+            Function<String, List<String>> databaseLogins,
             Consumer<String> outcomes) {
         this.mutations = mutations;
         this.system = system;
@@ -115,6 +119,7 @@ final class SecretHandlers {
         this.vault = vault;
         this.writer = writer;
         this.random = random;
+        this.databaseLogins = databaseLogins;
 
         this.outcomes = outcomes;
     }
@@ -328,8 +333,10 @@ final class SecretHandlers {
                                 ErrorCode.INVALID_STATE, "the values of version " + number + " are shredded"));
                         return;
                     }
-                    try (SecretBundle bundle = vault.openBundle(wanted)) {
-                        if (wanted.cause().equals(SecretDecider.CONFIRM_NONE)) {
+                    try (SecretBundle old = vault.openBundle(wanted);
+                            SecretBundle bundle = withDatabaseLogins(draft, env, old)) {
+                        boolean none = wanted.cause().equals(SecretDecider.CONFIRM_NONE);
+                        if (none && bundle.keys().isEmpty()) {
                             attempt(
                                     draft,
                                     call,
@@ -337,11 +344,31 @@ final class SecretHandlers {
                                     bundle,
                                     fingerprint -> new SecretCommand.ConfirmNone(fingerprint));
                         } else {
-                            attempt(draft, call, env, bundle, written(wanted.cause(), bundle));
+                            attempt(draft, call, env, bundle, written(none ? "set" : wanted.cause(), bundle));
                         }
                     }
                 },
                 reader(call));
+    }
+
+    /** Returns an earlier version with the current logins of attached databases, because earlier logins no longer work. */
+    private SecretBundle withDatabaseLogins(Draft draft, Env env, SecretBundle old) {
+        List<String> logins = databaseLogins.apply(env.id());
+        try (SecretBundle current = logins.isEmpty() ? SecretBundle.empty() : content(env)) {
+            Map<String, @Nullable SecretBytes> retained = new TreeMap<>();
+            current.values().forEach((key, value) -> {
+                if (logins.stream().anyMatch(login ->
+                        SecretEdit.contains(value, login) && !SecretEdit.contains(old.values().get(key), login))) {
+                    retained.put(key, value);
+                    draft.change(new Change("same", "secret", null, key, "retained for an attached database", false));
+                }
+            });
+            return SecretEdit.patched(old, retained);
+        } catch (SealBrokenException | SecretVault.NoMaterialException e) {
+            // A rollback must still be able to replace a damaged version.
+            log.warn("database logins are rolled back because the current secrets are unreadable env={}", env.id(), e);
+            return SecretEdit.patched(old, Map.of());
+        }
     }
 
     private Reply confirmNone(Call call) {

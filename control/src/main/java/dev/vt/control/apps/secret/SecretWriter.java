@@ -63,6 +63,17 @@ public final class SecretWriter {
         }
     }
 
+    /** Replaces texts in all values, and then sets variables. Returns whether that changes anything. */
+    public boolean substitute(Draft draft, Env env, Map<String, String> replacements, Map<String, SecretBytes> values) {
+        try (SecretBundle before = current(env.id());
+                SecretBundle replaced = SecretEdit.substituted(before, replacements);
+                SecretBundle after = SecretEdit.patched(replaced, new HashMap<>(values))) {
+            return !after.keys().isEmpty()
+                    && write(draft, env, after, fingerprint -> new SecretCommand.Write("set", fingerprint, after.keys()))
+                            .isPresent();
+        }
+    }
+
     /** Sets the variables of another environment, except those named. Further variables of the target remain. */
     public void copy(Draft draft, String fromEnvId, Env to, Set<String> except) {
         try (SecretBundle source = current(fromEnvId);

@@ -37,6 +37,7 @@ final class GrantRules {
             deploy_approvals.approve deploy_approvals.create deploy_approvals.get deploy_approvals.list deploy_approvals.override
             deploy_approvals.reject
             databases.add_standby databases.remove_standby databases.switchover
+            databases.activity databases.configure databases.rotate
             deploys.create deploys.get deploys.list
             egress.get egress.set
             endpoints.list

@@ -1,11 +1,13 @@
 package dev.vt.control.postgres.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Protection;
 import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Location;
 import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.http.RequestReader;
 import dev.vt.control.framework.json.Schema.Doc;
@@ -25,7 +27,9 @@ import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBytes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +74,7 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                         env.name() + " already has the secret " + variable,
                         "add --replace to overwrite it, or --as NAME to use another one");
             }
-            detachOthers(call, draft, database, attachment);
-            boolean opened = add(draft, database, env, attachment);
+            boolean opened = add(draft, database, env, attachment, detachOthers(call, draft, database, attachment));
             draft.resource(database.id()).id("env", env.id());
             if (opened || content != Content.OWN) {
                 DatabaseViews.audit(draft, call, database.id());
@@ -80,9 +83,9 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
     }
 
     /** Returns whether the network policy is new. */
-    boolean add(Draft draft, Database database, Env env, Database.Attachment attachment) {
+    boolean add(Draft draft, Database database, Env env, Database.Attachment attachment, Map<String, String> replacements) {
         try (SecretBytes url = url(database, attachment, views.host(database))) {
-            services.secrets().set(draft, env, attachment.variable(), url);
+            services.secrets().substitute(draft, env, replacements, Map.of(attachment.variable(), url));
         }
         boolean opened = policies.allow(
                         draft, env, services.apps().envs.require(database.org(), database.envId()), Database.PORT)
@@ -98,7 +101,9 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         return opened;
     }
 
-    private void detachOthers(Call call, Draft draft, Database database, Database.Attachment attachment) {
+    /** Detaches the database that the secret has named so far. Returns what to replace in the other secrets. */
+    private Map<String, String> detachOthers(Call call, Draft draft, Database database, Database.Attachment attachment) {
+        Map<String, String> replacements = new HashMap<>();
         for (Database other : services.databases().live()) {
             other.clients()
                     .of(attachment.envId())
@@ -107,8 +112,80 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                     .ifPresent(old -> {
                         views.authorize(call, other, "detaching");
                         remove(draft, other, old);
+                        replacements.putAll(replacements(other, old, database, attachment));
+                        moveReferences(call, draft, other, old, database);
                     });
         }
+        return replacements;
+    }
+
+    /**
+     * The references of an app follow when its last environment switches. Those of other apps follow the last of all, but only
+     * if the caller could have changed them.
+     */
+    private void moveReferences(Call call, Draft draft, Database from, Database.Attachment leaving, Database to) {
+        if (to.isTemporary()) {
+            return;
+        }
+        List<String> remaining = from.clients().without(leaving).attachments().stream()
+                .map(each -> appOf(from, each))
+                .toList();
+        String switching = appOf(from, leaving);
+        services.references().move(draft, from.id(), to.id(), app -> app.equals(switching)
+                ? !remaining.contains(app)
+                : remaining.isEmpty() && services.apps().apps.find(call.org(), app)
+                        .filter(found -> call.caller().administers(Location.of(found.owner())))
+                        .isPresent());
+    }
+
+    private String appOf(Database database, Database.Attachment attachment) {
+        return requireNonNull(services.apps().envs.find(database.org(), attachment.envId()).orElseThrow().row().appId());
+    }
+
+    /** Maps the role, password and hosts of one attachment to those of another. */
+    private Map<String, String> replacements(Database from, Database.Attachment old, Database to, Database.Attachment next) {
+        Map<String, String> texts = new HashMap<>();
+        texts.put(old.role(), next.role());
+        texts.put(
+                services.databases().key(from.id()).password(old.role()),
+                services.databases().key(to.id()).password(next.role()));
+        if (!from.id().equals(to.id())) {
+            views.hosts(from).forEach(host -> texts.put(domain(host), domain(views.host(to))));
+        }
+        return texts;
+    }
+
+    /** Returns the part of a host name that all members share. */
+    private static String domain(String host) {
+        return host.substring(host.indexOf('.'));
+    }
+
+    /** A role has one password, so the old and the new instances of a rollout need a role each. */
+    Reply rotate(Call call) {
+        return views.mutate(call, draft -> {
+            Database database = views.changeable(call, "rotating a password");
+            Env env = env(call);
+            Database.Attachment old = database.clients().of(env.id()).orElseThrow(() -> DatabaseViews.refusal(
+                    ErrorCode.INVALID_STATE,
+                    "database " + database.name() + " is not attached to " + env.name(),
+                    "vt postgres describe " + database.name()));
+            Database.Attachment next = new Database.Attachment(env.id(), old.variable(), draft.newId("pgrole"));
+            if (!services.secrets().substitute(draft, env, replacements(database, old, database, next), Map.of())) {
+                throw DatabaseViews.refusal(
+                        ErrorCode.INVALID_STATE,
+                        "no secret of " + env.name() + " contains the password",
+                        "vt postgres attach " + database.name() + " --replace --as " + old.variable());
+            }
+            List<Database.Rotation> running = new ArrayList<>(database.rotations().except(env.id()));
+            running.add(new Database.Rotation(env.id(), old.role(), draft.now()));
+            List<Database.Attachment> all = database.clients().attachments().stream()
+                    .map(each -> each.equals(old) ? next : each)
+                    .toList();
+            Edit<DatabaseEvent> edit = Databases.edit(draft, database);
+            edit.update(new DatabaseEvent.AttachmentsChanged(new Database.Clients(all, views.isProtected(database))));
+            edit.append(new DatabaseEvent.RotationsChanged(new Database.Rotations(running)));
+            DatabaseViews.audit(draft, call, database.id());
+        });
     }
 
     Reply detach(Call call) {
@@ -131,10 +208,14 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         policies.revoke(draft, attachment.envId(), database.envId(), Database.PORT);
         Database.Clients rest =
                 new Database.Clients(database.clients().without(attachment).attachments(), views.isProtected(database));
-        Databases.edit(draft, database).update(new DatabaseEvent.AttachmentsChanged(rest));
+        Edit<DatabaseEvent> edit = Databases.edit(draft, database);
+        edit.update(new DatabaseEvent.AttachmentsChanged(rest));
+        if (database.rotations().includes(attachment.envId())) {
+            edit.append(new DatabaseEvent.RotationsChanged(new Database.Rotations(database.rotations().except(attachment.envId()))));
+        }
     }
 
-    /** Each environment gets a new role. A secret that its user has changed stays as it is. */
+    /** Each environment gets a new role, in all secrets that contain the old one. */
     void moveAll(Draft draft, Database from, Database to) {
         List<Database.Attachment> moved = new ArrayList<>();
         for (Database.Attachment old : from.clients().attachments()) {
@@ -143,15 +224,12 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                 continue;
             }
             Database.Attachment attachment = new Database.Attachment(env.id(), old.variable(), draft.newId("pgrole"));
-            if (content(from, old).isGenerated()) {
-                try (SecretBytes url = url(to, attachment, views.host(to))) {
-                    services.secrets().set(draft, env, old.variable(), url);
-                }
-            }
+            services.secrets().substitute(draft, env, replacements(from, old, to, attachment), Map.of());
             policies.revoke(draft, env.id(), from.envId(), Database.PORT);
             policies.allow(draft, env, services.apps().envs.require(to.org(), to.envId()), Database.PORT);
             moved.add(attachment);
         }
+        services.references().move(draft, from.id(), to.id(), _ -> true);
         boolean guarded = views.isProtected(from);
         Databases.edit(draft, from)
                 .append(new DatabaseEvent.AttachmentsChanged(new Database.Clients(List.of(), guarded)));

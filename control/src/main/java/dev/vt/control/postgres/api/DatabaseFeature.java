@@ -12,6 +12,7 @@ import dev.vt.control.framework.resource.SealedRecords;
 import dev.vt.control.network.policy.NetworkPolicies;
 import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.DatabaseProjection;
+import dev.vt.control.postgres.guest.DatabaseActivity;
 import dev.vt.control.postgres.lifecycle.DatabaseReconciler;
 import dev.vt.control.postgres.lifecycle.Services;
 import dev.vt.eventlog.EventSchemas;
@@ -30,6 +31,7 @@ public final class DatabaseFeature implements Feature {
 
     private final Services services;
     private final DatabaseHandlers databases;
+    private final AdministrationHandlers administration;
     private final AttachmentHandlers attachments;
     private final RestoreHandlers restores;
     private final SwitchoverHandler switchovers;
@@ -40,6 +42,7 @@ public final class DatabaseFeature implements Feature {
     public DatabaseFeature(Services services, NetworkPolicies policies, Deploys deploys) {
         DatabaseViews views = new DatabaseViews(services);
         this.databases = new DatabaseHandlers(services, views);
+        this.administration = new AdministrationHandlers(services, views);
         this.attachments = new AttachmentHandlers(services, views, policies);
         this.restores = new RestoreHandlers(services, views, deploys);
         this.switchovers = new SwitchoverHandler(services, views);
@@ -88,6 +91,19 @@ public final class DatabaseFeature implements Feature {
                                 Kind.UPDATE,
                                 DatabaseHandlers.Resize.class))
                         .audited(),
+                Endpoint.patch("databases.configure", ITEM + "/settings", WRITE, administration::configure)
+                        .withSignature(signature(
+                                "Change the settings of a database, and restart it if they need that",
+                                Kind.UPDATE,
+                                AdministrationHandlers.Configure.class))
+                        .audited(),
+                Endpoint.get("databases.activity", ITEM + "/activity", Access.org("logs:read"), administration::activity)
+                        .withSignature(new Signature(
+                                "Get the sessions, lock waits, slowest queries and largest tables of a database",
+                                Kind.GET,
+                                null,
+                                DatabaseActivity.class))
+                        .onLeader(),
                 Endpoint.post("databases.upgrade", ITEM + "/upgrade", WRITE, databases::upgrade)
                         .withSignature(signature(
                                 "Change the image of a database, or copy it to a newer major version",
@@ -136,6 +152,9 @@ public final class DatabaseFeature implements Feature {
                                 "Give an environment a role, network access and a secret with the URL",
                                 Kind.CREATE,
                                 AttachmentHandlers.Attach.class))
+                        .audited(),
+                Endpoint.post("databases.rotate", ATTACHMENT + "/rotate", WRITE, attachments::rotate)
+                        .withSignature(signature("Give an attached environment a new role and password", Kind.UPDATE, null))
                         .audited(),
                 Endpoint.delete("databases.detach", ATTACHMENT, WRITE, attachments::detach)
                         .withSignature(signature(

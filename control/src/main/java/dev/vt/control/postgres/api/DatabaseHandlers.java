@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Protection;
 import dev.vt.control.apps.project.Project;
@@ -27,18 +26,24 @@ import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.iam.auth.Permissions;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.DatabaseFindings;
 import dev.vt.control.postgres.database.DatabaseKey;
+import dev.vt.control.postgres.database.DatabaseSettings;
 import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.database.ImportSource;
 import dev.vt.control.postgres.guest.PostgresManifest;
 import dev.vt.control.postgres.lifecycle.Creation;
 import dev.vt.control.postgres.lifecycle.Members;
 import dev.vt.control.postgres.lifecycle.Services;
+import dev.vt.control.postgres.replication.Replication;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import dev.vt.kernel.RegionName;
+import dev.vt.manifest.Manifest;
+import dev.vt.manifest.ProcessSpec;
 import dev.vt.manifest.Sizes;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +76,13 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
             @Doc("The default is the cluster's default region.")
             @Text(max = 32, pattern = "^" + RegionName.PATTERN + "$")
             @Nullable
-            String region) {}
+            String region,
+
+            @Doc("PostgreSQL parameters, such as work_mem.") @OmitEmpty
+            Map<@Text(max = 63) String, @Text(max = DatabaseSettings.MAX_VALUE_LENGTH) String> settings,
+
+            @Doc("Whether apps may create further databases, for example for tests.") @OmitEmpty
+            boolean allowCreateDatabase) {}
 
     record AddStandby(
             @Doc("The default is the region of the primary. In another one, every commit waits for a round trip.")
@@ -129,6 +140,8 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                 body.image(), services.config().get().postgres().image());
         long memory = wholeMebibytes(requireNonNullElse(body.memoryBytes(), DEFAULT_MEMORY));
         long disk = wholeMebibytes(requireNonNullElse(body.diskBytes(), DEFAULT_DISK));
+        DatabaseSettings asked = DatabaseSettings.NONE.requested(body.settings(), body.allowCreateDatabase());
+        DatabaseSettings settings = asked.hasSameValues(DatabaseSettings.NONE) ? DatabaseSettings.NONE : asked;
         return views.mutate(call, draft -> {
             Project project = new Projects(services.context().state()).require(call.org(), body.projectId());
             String region = body.region() == null ? "" : views.requireRegion(body.region());
@@ -140,7 +153,7 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                     draft,
                     call,
                     new Creation(project, body.name(), images, memory, disk, null, false, region)
-                            .addTo(draft, services, body.standby(), ""));
+                            .addTo(draft, services, body.standby(), "", settings));
         });
     }
 
@@ -193,8 +206,13 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
                 upgradeAs(call, draft, database, wanted, body.name());
                 return;
             }
+            DatabaseFindings findings = services.databases().findings(database.id());
+            services.databases().putFindings(draft, database.id(), findings.withRejectedImage(null));
             if (wanted.app().imageDigest().equals(current.app().imageDigest())) {
                 draft.resource(database.id());
+                if (findings.rejectedImage() != null || hasOlderScripts(database)) {
+                    update(call, draft, database, current, old);
+                }
                 return;
             }
             Optional<String> from = majorVersion(current);
@@ -209,6 +227,17 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
             }
             update(call, draft, database, wanted, old);
         });
+    }
+
+    /** Whether another version of vt created its release. */
+    private boolean hasOlderScripts(Database database) {
+        Database.Spec spec = database.spec();
+        Manifest current = PostgresManifest.of(spec.memoryBytes(), spec.diskBytes(), database.settings().restarts());
+        return !firstMember(current).files().equals(firstMember(services.release(database).manifest()).files());
+    }
+
+    private static ProcessSpec firstMember(Manifest manifest) {
+        return manifest.effective(Database.ENV).process(Replication.MEMBERS.getFirst()).orElseThrow();
     }
 
     private void upgradeAs(Call call, Draft draft, Database source, ReleaseImages images, String name) {
@@ -297,7 +326,7 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
     private ReleaseImages resolve(Call call, String reference, long memory, long disk) {
         ReleaseImages images = ReleaseImages.resolve(
                 reference,
-                PostgresManifest.of(memory, disk),
+                PostgresManifest.of(memory, disk, 0),
                 each -> services.apps().images.resolve(call.org(), each));
         if (!reference.equals(services.config().get().postgres().image())) {
             services.deploy().requireAllowed(call.org().orgId(), images);
@@ -306,37 +335,17 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
     }
 
     private ReleaseImages images(Database database) {
-        return services.apps()
-                .releases
-                .require(database.org(), database.spec().releaseId())
-                .images();
+        return services.release(database).images();
     }
 
-    /** Stores the settings with a new release of the images. The leader restarts the members that need it. */
     private void update(Call call, Draft draft, Database database, ReleaseImages images, Database.Spec wanted) {
-        long memory = wanted.memoryBytes();
-        long disk = wanted.diskBytes();
-        AppsDomain apps = services.apps();
-        Release release = apps.releases.create(
-                draft,
-                apps.apps.require(call.org(), database.appId()).owner(),
-                images,
-                PostgresManifest.of(memory, disk));
+        Release release = services.update(draft, database, images, wanted, database.settings().restarts());
         draft.rehearse(trial -> services.deploy()
                 .startProcess(
                         trial,
-                        apps.envs.require(call.org(), database.envId()),
+                        services.apps().envs.require(call.org(), database.envId()),
                         release,
                         database.replication().primary()));
-        Databases.edit(draft, database)
-                .update(new DatabaseEvent.Updated(new Database.Spec(
-                        release.id(),
-                        images.app().imageRef(),
-                        memory,
-                        disk,
-                        wanted.standby(),
-                        wanted.region(),
-                        wanted.standbyRegion())));
         DatabaseViews.audit(draft, call, database.id());
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record DatabaseOverview(Services services, DatabaseViews views) {
     static final String ADD_STORE = "vt backups setup s3:https://HOST/BUCKET";
 
-    private static final Duration MAX_LAG = Duration.ofMinutes(5);
+    static final Duration MAX_LAG = Duration.ofMinutes(5);
     private static final int MIN_FREE_PERCENT = 15;
 
     /** Leaves space for a suffix within the 40 characters of a name. */
@@ -43,8 +43,12 @@ record DatabaseOverview(Services services, DatabaseViews views) {
                                 services.archives().storeFor(database).isPresent(),
                                 now)
                                 .stream(),
-                        asciiSearch(database, all).stream()))
+                        Stream.concat(asciiSearch(database, all).stream(), findings(database, now).stream())))
                 .toList();
+    }
+
+    private List<ActiveProblem> findings(Database database, Instant now) {
+        return FindingProblems.of(subject(database), database.name(), services.databases().findings(database.id()), now);
     }
 
     /** A database that was upgraded is no longer reported, unless it still has clients. */

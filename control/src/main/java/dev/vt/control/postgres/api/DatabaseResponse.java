@@ -10,10 +10,12 @@ import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.DatabaseFindings;
 import dev.vt.control.postgres.database.Observation;
 import dev.vt.control.postgres.database.RestoreWindow;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,24 @@ record DatabaseResponse(
         @Doc("The node of the primary.") @Nullable String node,
         @Doc("The region of the primary.") @OmitEmpty String region,
         @Nullable StandbyResponse standby,
+        
+        @Doc("The PostgreSQL parameters that differ from vt's defaults.") @OmitEmpty
+        Map<String, String> settings,
+
+        @Doc("Whether apps may create further databases.") @OmitEmpty
+        boolean allowCreateDatabase,
+
+        @Doc("The parameters that ALTER SYSTEM has changed and that need a restart.") @OmitEmpty
+        List<String> pendingRestart,
+
+        @Doc("Why the last change of a parameter was reverted.") @Nullable
+        String settingsError,
+
+        @Doc("Why the last upgrade was reverted.") @Nullable String upgradeError,
+
+        @Doc("The collations whose version has changed, so that indexes must be rebuilt.") @OmitEmpty
+        List<String> staleCollations,
+
         List<Attachment> attachments,
         Backup backup,
         Database.@Nullable Origin restoredFrom,
@@ -72,7 +92,8 @@ record DatabaseResponse(
     record Attachment(
             @Schema.Id("env") String envId,
             @Doc("The secret that holds the URL.") String variable,
-            @Doc("Whether its role is known to exist.") boolean ready) {}
+            @Doc("Whether its role is known to exist.") boolean ready,
+            @Doc("Whether its previous password is still valid.") @OmitEmpty boolean rotating) {}
 
     @Ref("DatabaseBackup")
     record Backup(
@@ -98,7 +119,7 @@ record DatabaseResponse(
 
     /** Pure. */
     static DatabaseResponse of(
-            Database database, Observation seen, String host, Nodes nodes, @Nullable String instanceId, Instant now) {
+            Database database, Observation seen, DatabaseFindings findings, String host, Nodes nodes, @Nullable String instanceId, Instant now) {
         Optional<Observation.Server> server = seen.current(now)
                 .filter(_ -> instanceId != null
                         && !database.replication().stage().changesPrimary()
@@ -132,8 +153,14 @@ record DatabaseResponse(
                 nodes.primary() == null ? null : nodes.primary().name(),
                 nodes.primary() == null ? "" : nodes.primary().region(),
                 StandbyResponse.of(database, seen, nodes.standby(), now),
+                database.settings().parameters(),
+                database.settings().allowCreateDatabase(),
+                findings.pendingRestart(),
+                findings.rejectedSetting() == null ? null : findings.rejectedSetting().detail(),
+                findings.rejectedImage() == null ? null : findings.rejectedImage().detail(),
+                findings.staleCollations(),
                 database.clients().attachments().stream()
-                        .map(each -> new Attachment(each.envId(), each.variable(), roles.contains(each.role())))
+                        .map(each -> new Attachment(each.envId(), each.variable(), roles.contains(each.role()), database.rotations().includes(each.envId())))
                         .toList(),
                 new Backup(
                         database.backups() == null ? null : database.backups().store(),
@@ -170,7 +197,7 @@ record DatabaseResponse(
                     yield Status.UPDATING;
                 }
                 yield server.filter(running -> running.closedFor() == null)
-                        .map(running -> running.readOnly() ? Status.READ_ONLY : Status.READY)
+                        .map(running -> running.readOnly() ? Status.READ_ONLY : database.settings().pending() ? Status.UPDATING : Status.READY)
                         .orElse(Status.UNAVAILABLE);
             }
         };

@@ -31,6 +31,7 @@ record DatabaseViews(Services services) {
         return DatabaseResponse.of(
                 database,
                 services.databases().observation(database.id()),
+                services.databases().findings(database.id()),
                 host(database),
                 members(database),
                 services.readyInstance(database).map(Instance::id).orElse(null),

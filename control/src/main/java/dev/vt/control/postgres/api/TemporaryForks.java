@@ -19,6 +19,7 @@ import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.lifecycle.Creation;
 import dev.vt.control.postgres.lifecycle.Services;
 import dev.vt.kernel.ErrorCode;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +123,8 @@ public final class TemporaryForks {
                 draft,
                 services.databases().get(id),
                 env,
-                new Database.Attachment(env.id(), variable, draft.newId("pgrole")));
+                new Database.Attachment(env.id(), variable, draft.newId("pgrole")),
+                Map.of());
     }
 
     /** Returns the names of the secrets that hold its URL. */

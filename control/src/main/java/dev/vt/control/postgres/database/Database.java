@@ -1,6 +1,7 @@
 package dev.vt.control.postgres.database;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.json.Schema;
@@ -20,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,8 @@ public record Database(
         @Nullable String failure,
         Topology topology,
         Clients clients,
+        Rotations rotations,
+        DatabaseSettings settings,
         @Nullable Backups backups,
         @Nullable Run lastImport,
         @Nullable Run lastDrill)
@@ -65,6 +69,8 @@ public record Database(
                             "failure text",
                             "topology text NOT NULL",
                             "clients text NOT NULL",
+                            "rotations text",
+                            "settings text",
                             "backups text",
                             "last_import text",
                             "last_drill text")
@@ -131,6 +137,25 @@ public record Database(
         }
     }
 
+    /** A role that an attachment had before a change of its password. It works until the environment's instances are replaced. */
+    public record Rotation(@Schema.Id("env") String envId, String oldRole, Instant startedAt) {}
+
+    public record Rotations(List<Rotation> running) {
+        static final Rotations NONE = new Rotations(List.of());
+
+        public Rotations {
+            running = List.copyOf(running);
+        }
+
+        public boolean includes(String envId) {
+            return running.stream().anyMatch(each -> each.envId().equals(envId));
+        }
+
+        public List<Rotation> except(String envId) {
+            return running.stream().filter(each -> !each.envId().equals(envId)).toList();
+        }
+    }
+
     /** @param bases oldest first */
     public record Backups(String store, List<BaseBackup> bases) {
         public Backups {
@@ -187,6 +212,9 @@ public record Database(
                 row.getString("failure"),
                 JsonColumns.read(row, "topology", Topology.class),
                 JsonColumns.read(row, "clients", Clients.class),
+                requireNonNullElse(JsonColumns.readNullable(row, "rotations", Rotations.class), Rotations.NONE),
+                requireNonNullElse(
+                        JsonColumns.readNullable(row, "settings", DatabaseSettings.class), DatabaseSettings.NONE),
                 JsonColumns.readNullable(row, "backups", Backups.class),
                 JsonColumns.readNullable(row, "last_import", Run.class),
                 JsonColumns.readNullable(row, "last_drill", Run.class));
@@ -227,6 +255,9 @@ public record Database(
     }
 
     public List<String> roles() {
-        return clients.attachments().stream().map(Attachment::role).toList();
+        return Stream.concat(
+                        clients.attachments().stream().map(Attachment::role),
+                        rotations.running().stream().map(Rotation::oldRole))
+                .toList();
     }
 }

@@ -40,6 +40,12 @@ public sealed interface DatabaseEvent {
     @EventType("database.attachments_changed")
     record AttachmentsChanged(Database.Clients clients) implements DatabaseEvent {}
 
+    @EventType("database.rotations_changed")
+    record RotationsChanged(Database.Rotations rotations) implements DatabaseEvent {}
+
+    @EventType("database.settings_changed")
+    record SettingsChanged(DatabaseSettings settings) implements DatabaseEvent {}
+
     @EventType("database.backups_changed")
     record BackupsChanged(Database.Backups backups) implements DatabaseEvent {}
 

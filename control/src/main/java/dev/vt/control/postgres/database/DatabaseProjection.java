@@ -7,7 +7,7 @@ import java.util.List;
 /** Maintains the core view {@code databases}. */
 public final class DatabaseProjection extends ResourceProjection<DatabaseEvent> {
     public DatabaseProjection() {
-        super(Database.TYPE, DatabaseEvent.CODEC, 2);
+        super(Database.TYPE, DatabaseEvent.CODEC, 3);
     }
 
     @Override
@@ -38,6 +38,10 @@ public final class DatabaseProjection extends ResourceProjection<DatabaseEvent> 
                 row.set("topology", JsonColumns.text(topology)).update();
             case DatabaseEvent.AttachmentsChanged(var clients) ->
                 row.set("clients", JsonColumns.text(clients)).update();
+            case DatabaseEvent.RotationsChanged(var rotations) ->
+                row.set("rotations", JsonColumns.text(rotations)).update();
+            case DatabaseEvent.SettingsChanged(var settings) ->
+                row.set("settings", JsonColumns.text(settings)).update();
             case DatabaseEvent.BackupsChanged(var backups) ->
                 row.set("backups", JsonColumns.text(backups)).update();
             case DatabaseEvent.ImportChanged(var run) ->

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads databases, and reads and writes their side records. Thread-safe. */
 public final class Databases extends ResourceQueries<Database> {
     private static final String OBSERVATION = "database_observation";
+    private static final String FINDINGS = "database_findings";
     private static final String RETAINED = "id IN (SELECT key FROM log.side_records WHERE kind = ?)";
 
     /** SQL that a restored copy runs before clients can connect. It may set passwords, so it is encrypted. */
@@ -101,6 +102,14 @@ public final class Databases extends ResourceQueries<Database> {
         return select("deleted_at IS NULL");
     }
 
+    /** Returns the roles and passwords with which an environment connects to its databases. */
+    public List<String> loginsOf(String envId) {
+        return live().stream()
+                .flatMap(database -> database.clients().of(envId).stream()
+                        .flatMap(each -> Stream.of(each.role(), key(database.id()).password(each.role()))))
+                .toList();
+    }
+
     /** Returns the deleted databases whose backups still exist. */
     public List<Database> deletedWithBackups() {
         return select("deleted_at IS NOT NULL AND " + RETAINED, OBSERVATION);
@@ -138,6 +147,18 @@ public final class Databases extends ResourceQueries<Database> {
 
     public void observe(Draft draft, String id, Observation observation) {
         draft.side(new SideOperation.Put(OBSERVATION, id, Json.bytes(RecordJson.write(observation)), null));
+    }
+
+    public DatabaseFindings findings(String id) {
+        return state.side(FINDINGS, id)
+                .map(record -> RecordJson.read(Json.parse(record.content()), DatabaseFindings.class))
+                .orElse(DatabaseFindings.NONE);
+    }
+
+    public void putFindings(Draft draft, String id, DatabaseFindings findings) {
+        if (!findings.equals(findings(id))) {
+            draft.side(new SideOperation.Put(FINDINGS, id, Json.bytes(RecordJson.write(findings)), null));
+        }
     }
 
     public Optional<RestoreWindow> window(Database database) {
@@ -178,6 +199,7 @@ public final class Databases extends ResourceQueries<Database> {
     public void forget(Draft draft, String id) {
         List.of("/key", "/scrub", "/import").forEach(suffix -> vault.delete(draft, id + suffix));
         draft.side(new SideOperation.Delete(OBSERVATION, id));
+        draft.side(new SideOperation.Delete(FINDINGS, id));
     }
 
     /** Returns the databases that have a base backup. */

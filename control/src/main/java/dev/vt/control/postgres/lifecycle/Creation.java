@@ -13,6 +13,7 @@ import dev.vt.control.framework.resource.Edit;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.DatabaseKey;
+import dev.vt.control.postgres.database.DatabaseSettings;
 import dev.vt.control.postgres.guest.PostgresManifest;
 import dev.vt.eventlog.Owner;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,16 @@ public record Creation(
         return addTo(draft, services, false, "");
     }
 
+    /** A copy receives the current settings of its source. */
     public String addTo(Draft draft, Services services, boolean standby, String standbyRegion) {
+        DatabaseSettings settings = origin == null
+                ? DatabaseSettings.NONE
+                : services.databases().get(origin.databaseId()).settings();
+        return addTo(draft, services, standby, standbyRegion, settings);
+    }
+
+    public String addTo(
+            Draft draft, Services services, boolean standby, String standbyRegion, DatabaseSettings settings) {
         Edit<DatabaseEvent> edit = Database.TYPE
                 .add(draft, DatabaseEvent.CODEC, project.owner(), name)
                 .claimName();
@@ -80,12 +90,15 @@ public record Creation(
         String appId = requireNonNull(app.appId());
         String envId = Envs.createProtected(draft, app, Database.ENV);
         Release release =
-                services.apps().releases.create(draft, app, images, PostgresManifest.of(memoryBytes, diskBytes));
+                services.apps().releases.create(draft, app, images, PostgresManifest.of(memoryBytes, diskBytes, settings.restarts()));
         services.databases()
                 .putKey(draft, id, DatabaseKey.generate(services.context().random()));
         Database.Spec spec = new Database.Spec(
                 release.id(), images.app().imageRef(), memoryBytes, diskBytes, standby, region, standbyRegion);
         edit.create(new DatabaseEvent.Created(name, appId, envId, spec, origin, guarded));
+        if (!settings.equals(DatabaseSettings.NONE)) {
+            edit.append(new DatabaseEvent.SettingsChanged(settings));
+        }
         return id;
     }
 }

@@ -3,6 +3,8 @@ package dev.vt.control.postgres.lifecycle;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.apps.release.Release;
+import dev.vt.control.apps.release.ReleaseImages;
 import dev.vt.control.apps.secret.SecretWriter;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.compute.exec.InstanceCommands;
@@ -19,6 +21,7 @@ import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.guest.PostgresInstance;
+import dev.vt.control.postgres.guest.PostgresManifest;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -47,9 +50,33 @@ public record Services(
         Instances instances,
         GroupStatuses processes,
         InstanceCommands commands,
-        Volumes volumes) {
+        Volumes volumes,
+        DatabaseReferences references) {
     public DatabaseRegions regions() {
         return new DatabaseRegions(databases, volumes);
+    }
+
+    public Release release(Database database) {
+        return apps.releases.require(database.org(), database.spec().releaseId());
+    }
+
+    /** Adds a new release and the spec that names it to the draft. The leader restarts the members that need it. */
+    public Release update(Draft draft, Database database, ReleaseImages images, Database.Spec wanted, int restarts) {
+        Release release = apps.releases.create(
+                draft,
+                apps.apps.require(database.org(), database.appId()).owner(),
+                images,
+                PostgresManifest.of(wanted.memoryBytes(), wanted.diskBytes(), restarts));
+        Databases.edit(draft, database)
+                .update(new DatabaseEvent.Updated(new Database.Spec(
+                        release.id(),
+                        images.app().imageRef(),
+                        wanted.memoryBytes(),
+                        wanted.diskBytes(),
+                        wanted.standby(),
+                        wanted.region(),
+                        wanted.standbyRegion())));
+        return release;
     }
 
     Instant now() {
@@ -94,7 +121,7 @@ public record Services(
                 .findFirst();
     }
 
-    PostgresInstance connect(Database database, BooleanSupplier abandoned) throws IOException {
+    public PostgresInstance connect(Database database, BooleanSupplier abandoned) throws IOException {
         return connect(database, database.replication().primary(), abandoned);
     }
 

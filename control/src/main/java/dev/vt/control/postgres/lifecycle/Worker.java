@@ -32,6 +32,7 @@ final class Worker {
     private final BaseBackups baseBackups;
     private final Provisioning provisioning;
     private final Drills drills;
+    private final Upkeep upkeep;
     private final Monitor monitor;
     private final StandbyWatch standby;
     private final Lane control;
@@ -51,6 +52,7 @@ final class Worker {
         this.baseBackups = baseBackups;
         this.provisioning = provisioning;
         this.drills = new Drills(services);
+        this.upkeep = new Upkeep(services);
         this.monitor = new Monitor(services, database.id());
         this.control = new Lane("database/" + database.id(), services.context().clock());
         this.jobs =
@@ -141,12 +143,13 @@ final class Worker {
             return SOON;
         }
         detachDeletedEnvs(database);
+        boolean unsettled = upkeep.run(database, instance);
         Instant until =
                 services.databases().window(database).map(RestoreWindow::until).orElse(Instant.MAX);
         boolean awaited = services.databases().restoringFrom(database.id()).stream()
                 .anyMatch(copy -> requireNonNull(copy.origin()).time().isAfter(until));
         boolean backlog = monitor.poll(database, instance, current, awaited, baseBackupError);
-        return backlog ? Duration.ZERO : current ? POLL : SOON;
+        return backlog ? Duration.ZERO : current && !unsettled ? POLL : SOON;
     }
 
     private void detachDeletedEnvs(Database database) {

@@ -1,5 +1,7 @@
 package dev.vt.control.previews.policy;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.vt.control.apps.app.App;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
@@ -13,6 +15,7 @@ import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads preview policies, and stores their scrub scripts. Thread-safe. */
 public final class PreviewPolicies extends ResourceQueries<PreviewPolicy> {
@@ -51,6 +54,26 @@ public final class PreviewPolicies extends ResourceQueries<PreviewPolicy> {
         return all.stream()
                 .filter(policy -> deleted.contains(policy.templateEnvId()))
                 .toList();
+    }
+
+    /** Lets the selected apps fork another database for their next previews. */
+    public void moveSource(Draft draft, String fromId, String toId, Predicate<String> appIds) {
+        for (PreviewPolicy policy : select("deleted_at IS NULL")) {
+            PreviewPolicy.Settings old = policy.settings();
+            PreviewPolicy.Fork fork = old.database();
+            if (fork != null && fork.sourceId().equals(fromId) && appIds.test(requireNonNull(policy.row().appId()))) {
+                PreviewPolicy.TYPE
+                        .edit(draft, PreviewPolicyEvent.CODEC, policy)
+                        .update(new PreviewPolicyEvent.Updated(new PreviewPolicy.Settings(
+                                old.lifetimeSeconds(),
+                                old.maxPreviews(),
+                                old.maxMemoryBytes(),
+                                old.maxVolumeBytes(),
+                                old.sleepAfterSeconds(),
+                                old.passwordSha256(),
+                                new PreviewPolicy.Fork(toId, fork.variable(), fork.memoryBytes(), fork.scrubbed()))));
+            }
+        }
     }
 
     public void delete(Draft draft, PreviewPolicy policy) {

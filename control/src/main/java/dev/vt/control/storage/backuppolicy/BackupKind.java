@@ -6,7 +6,9 @@ import dev.vt.control.framework.http.Access;
 public enum BackupKind {
     VOLUME("volume", "volumes", "/v1/orgs/{org_id}/volumes/{volume_id}"),
     VM("VM", "vms", "/v1/vms/{vm_id}"),
-    SITE("site environment", "sites", "/v1/orgs/{org_id}/site-envs/{site_env_id}");
+    SITE("site environment", "sites", "/v1/orgs/{org_id}/site-envs/{site_env_id}"),
+    /** Appears only in the overview. Its policy is a part of the cluster configuration. */
+    DATABASE("database", "volumes", "/v1/orgs/{org_id}/databases/{database_id}");
 
     private final String noun;
     private final String plural;

@@ -19,17 +19,20 @@ import dev.vt.eventlog.Projection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Registers backup policies, drills and the overview. */
 public final class BackupPolicyFeature implements Feature {
     private final Mutations mutations;
     private final BackupOverview overview;
     private final ResourceDirectory directory;
+    private final UnaryOperator<List<BackupStatus>> withDatabases;
 
-    public BackupPolicyFeature(Mutations mutations, BackupOverview overview, ResourceDirectory directory) {
+    public BackupPolicyFeature(Mutations mutations, BackupOverview overview, ResourceDirectory directory, UnaryOperator<List<BackupStatus>> withDatabases) {
         this.mutations = mutations;
         this.overview = overview;
         this.directory = directory;
+        this.withDatabases = withDatabases;
     }
 
     @Override
@@ -43,7 +46,7 @@ public final class BackupPolicyFeature implements Feature {
         all.add(Endpoint.list(
                         "backup_status.list", "/v1/backup-status", Access.anyToken(), Set.of("org_id"), this::list)
                 .withSignature(new Signature(
-                        "List the backup status of the volumes, VMs and sites that the caller may read",
+                        "List the backup status of the databases, volumes, VMs and sites that the caller may read",
                         Signature.Kind.LIST,
                         null,
                         BackupStatus.class)));
@@ -58,7 +61,7 @@ public final class BackupPolicyFeature implements Feature {
         String after = page.after();
         int direction = page.descending() ? -1 : 1;
         List<String> orgs = call.parameters("org_id");
-        List<BackupStatus> all = overview.visibleTo(call.caller(), directory);
+        List<BackupStatus> all = withDatabases.apply(overview.visibleTo(call.caller(), directory));
         List<BackupStatus> remaining = (page.descending() ? all.reversed() : all)
                 .stream()
                         .filter(status -> orgs.isEmpty() || status.orgId() == null || orgs.contains(status.orgId()))

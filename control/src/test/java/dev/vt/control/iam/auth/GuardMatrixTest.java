@@ -55,6 +55,7 @@ class GuardMatrixTest {
     private static final JsonNode BODIES = Json.parse("""
             {"apps.update": {"name": "renamed"},
              "attachments.create": {"process_type": "web", "mount_path": "/app"},
+             "databases.configure": {"allow_create_database": true},
              "databases.import": {"url": "postgres://user:password@db.example.test/app"},
              "databases.resize": {"memory_bytes": 2147483648},
              "databases.restore": {"name": "copy"},

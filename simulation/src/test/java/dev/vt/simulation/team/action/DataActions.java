@@ -80,6 +80,8 @@ final class DataActions {
                 ANYONE.does(5, "databases.attach", turn -> Map.of("replace", turn.chance(50)))
                         .disturbing(AppActions::allButStore),
                 ANYONE.does(8, "databases.detach").disturbing(AppActions::allButStore),
+                ANYONE.does(4, "databases.rotate").disturbing(AppActions::allButStore),
+                ANYONE.does(2, "databases.configure", turn -> Map.of("allow_create_database", turn.chance(50))),
                 ADMIN.does(2, "databases.password"),
                 ANYONE.does(1, "databases.drill"),
                 ANYONE.does(1, "databases.import", _ -> Map.of("url", "postgres://app:secret@old.example.com/app")),

@@ -17,7 +17,7 @@ record FakePostgres(Clock clock) implements GuestScript.Programs {
 
     @Override
     public Optional<byte[]> run(List<String> argv) {
-        int script = argv.indexOf("tasks.sh");
+        int script = Math.max(argv.indexOf("tasks.sh"), argv.indexOf("administration.sh"));
         if (script < 0) {
             return argv.getLast().equals("health") ? Optional.of(new byte[0]) : Optional.empty();
         }
@@ -31,6 +31,8 @@ record FakePostgres(Clock clock) implements GuestScript.Programs {
                 .formatted(ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()), SEGMENT);
         return switch (task) {
             case "exists" -> "no";
+            case "settings" -> "revision " + argument;
+            case "activity" -> "{\"connections\":0,\"max_connections\":100,\"sessions\":[],\"largest_tables\":[]}";
             case "status" -> position + "version 17.0\nfree_kb 900000";
             case "archive" -> position;
             case "cut" -> position + "segment " + SEGMENT;
