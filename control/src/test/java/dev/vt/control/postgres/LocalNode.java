@@ -45,7 +45,7 @@ final class LocalNode {
         this.binaries = binaries;
         this.root = Files.createTempDirectory("vt-pg");
         Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwxrwx"));
-        for (String script : List.of("start.sh", "member.sh")) {
+        for (String script : List.of("start.sh", "member.sh", "settings.sh")) {
             Files.writeString(
                     root.resolve(script),
                     Files.readString(SCRIPTS.resolve(script))

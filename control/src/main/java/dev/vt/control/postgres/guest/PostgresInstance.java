@@ -26,7 +26,7 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     /** The time limit of a task whose duration depends on the amount of data. */
     public static final Duration LONG = Duration.ofHours(12);
 
-    private static final String TASKS = PostgresManifest.script("tasks.sh");
+    private static final String TASKS = PostgresManifest.script("settings.sh") + PostgresManifest.script("tasks.sh");
     private static final String TASKS_WITH_SCRUB = PostgresManifest.script("scrub.sh") + TASKS;
     private static final Duration SHORT = Duration.ofMinutes(2);
     private static final Duration ASSIGN = Duration.ofSeconds(10);

@@ -18,11 +18,16 @@ public final class PostgresManifest {
 
     private PostgresManifest() {}
 
-    /** The manifest has every possible member. They are deployed one at a time, as needed. */
-    public static Manifest of(long memoryBytes, long diskBytes) {
+    /**
+     * The manifest has every possible member. They are deployed one at a time, as needed.
+     *
+     * @param restarts is a part of a file, so that a higher number restarts the members
+     */
+    public static Manifest of(long memoryBytes, long diskBytes, int restarts) {
         return ManifestProblems.require("schema_version = \"v1\"\n"
                 + Replication.MEMBERS.stream()
-                        .map(name -> member(name, memoryBytes, diskBytes))
+                        .map(name -> member(name, memoryBytes, diskBytes) + settingsScript(name, restarts))
+                        .map(PostgresManifest::compact)
                         .collect(Collectors.joining()));
     }
 
@@ -77,6 +82,16 @@ public final class PostgresManifest {
                 Replication.LEASE.toSeconds(),
                 script("start.sh"),
                 script("member.sh"));
+    }
+
+    /** Removes indentation and comment lines, because a manifest has at most 64 KiB and contains each script three times. */
+    private static String compact(String text) {
+        return text.replaceAll("(?m)^ *(# .*\n)?", "");
+    }
+
+    private static String settingsScript(String member, int restarts) {
+        return "[[processes." + member + ".files]]\npath = \"/opt/vt-postgres/settings.sh\"\ncontent = '''\n"
+                + script("settings.sh") + "#restart=" + restarts + "\n'''\n";
     }
 
     static String script(String name) {

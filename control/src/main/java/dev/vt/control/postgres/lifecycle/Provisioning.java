@@ -9,6 +9,7 @@ import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.database.RestoreWindow;
+import dev.vt.control.postgres.guest.Administration;
 import dev.vt.control.postgres.guest.PostgresInstance;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -33,6 +34,7 @@ record Provisioning(Services services, MajorUpgrade upgrades) {
         try {
             deploy(database);
             PostgresInstance instance = services.connect(database, abandoned);
+            new Administration(instance).stage(database.settings());
             if (database.isUpgrade()) {
                 upgrades.run(database, instance, progress);
                 return;

@@ -28,6 +28,7 @@ clear_staging() {
 }
 # start_staging [OPTION...]: returns when the server has finished its recovery.
 start_staging() {
+  check_settings "$staging" "$volume/settings.initial" 2>/dev/null || true
   trap stop_staging EXIT
   trap 'exit 1' HUP TERM
   postgres -D "$staging" -c config_file="$PGHOST/postgresql.conf" -c listen_addresses= -c archive_mode=off -c hot_standby=off \
