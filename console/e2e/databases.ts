@@ -42,6 +42,7 @@ try {
   await act('Attach', () => dialog.getByLabel('Environment').selectOption({ label: 'blog / prod' }));
   await page.getByRole('row', { name: /DATABASE_URL Ready/ }).waitFor();
   await button(page, 'Restore or fork').waitFor();
+  await page.getByRole('heading', { name: 'Largest tables' }).waitFor();
   await inspect(page, 'database');
 
   await act('Restore or fork', async () => {

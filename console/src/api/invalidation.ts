@@ -17,6 +17,7 @@ const DEPENDENCIES: Record<string, string[] | undefined> = {
   certificates: ['route', 'hostname'],
   preview: ['org_policy'],
   metrics: [],
+  activity: [],
   validate: [],
   capabilities: ['node', 'config'],
   'backup-store': ['config'],

@@ -8,7 +8,7 @@ import { StoreRisk } from './StoreRisk';
 
 type Row = Schema<'BackupStatus'>;
 
-const KINDS = { volume: 'Volume', vm: 'VM', site: 'Site' } as const;
+const KINDS = { volume: 'Volume', vm: 'VM', site: 'Site', database: 'Database' } as const;
 const WARNINGS = ['drill_overdue', 'stored_on_server'];
 
 export default function Backups() {
@@ -17,7 +17,7 @@ export default function Backups() {
   return (
     <Page
       title="Backups"
-      description="The volumes and sites of this org and, for operators, all VMs."
+      description="The databases, volumes and sites of this org and, for operators, all VMs."
       actions={
         caller.operator && (
           <>
@@ -40,7 +40,10 @@ export default function Backups() {
             cell: (row) => <Link href={href(org, row)}>{row.name}</Link>,
           },
           { header: 'Kind', sort: (row) => row.kind, cell: (row) => KINDS[row.kind] },
-          { header: 'Schedule', cell: (row) => describeSchedule(row.policy) },
+          {
+            header: 'Schedule',
+            cell: (row) => (row.kind === 'database' ? 'Continuous' : describeSchedule(row.policy)),
+          },
           { header: 'Retain', cell: (row) => describeRetention(row.policy) },
           {
             header: 'Last backup',
@@ -61,7 +64,7 @@ export default function Backups() {
                 '–'
               ),
           },
-          { header: '', cell: (row) => <Actions row={row} /> },
+          { header: '', cell: (row) => row.kind !== 'database' && <Actions row={row} /> },
         ]}
         empty={
           <Empty icon="shield" title="Nothing to back up">
@@ -73,7 +76,8 @@ export default function Backups() {
   );
 }
 
-function href(org: Membership, { kind, name }: Row): string {
+function href(org: Membership, { kind, id, name }: Row): string {
+  if (kind === 'database') return orgHref(org, `/databases/${id}`);
   if (kind === 'vm') return clusterHref('vms', name, '/backups');
   if (kind === 'volume') return orgHref(org, `/volumes/${encodeURIComponent(name)}`);
   return orgHref(org, `/sites/${name.includes('/') ? name : `${name}/production`}/backups`);

@@ -2,6 +2,7 @@ import { Link, useParams } from 'wouter-preact';
 import { envHref, orgHref, useEnvironments, useGet, useOrg } from '../api';
 import { Command, formatBytes, KeyValues, Loaded, Meter, Notice, Page, Section, Status, Table, Time } from '../ui';
 import { Attach, Delete, Detach, Drill, Import, Resize, Restore, Upgrade } from './actions';
+import { Activity } from './Activity';
 import { DatabaseStatus, POLL_MS, RunStatus, type DatabaseProps } from './parts';
 import { Standby } from './Standby';
 
@@ -53,6 +54,10 @@ function DatabasePage({ database }: DatabaseProps) {
                   {`${formatBytes(free_bytes)} of ${formatBytes(disk_bytes)} free`}
                 </Meter>
               ),
+            Settings:
+              database.settings &&
+              Object.entries(database.settings).map((pair) => <div key={pair[0]}>{pair.join('=')}</div>),
+            Reverted: database.upgrade_error ?? database.settings_error,
             'Restored from': restored_from && (
               <Link href={orgHref(org, `/databases/${restored_from.database_id}`)}>
                 <Time absolute value={restored_from.time} />
@@ -87,6 +92,7 @@ function DatabasePage({ database }: DatabaseProps) {
           />
         </Section>
       )}
+      {database.version && <Activity database={database} />}
     </Page>
   );
 }

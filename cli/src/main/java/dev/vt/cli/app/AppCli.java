@@ -5,7 +5,7 @@ import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
 import dev.vt.cli.resource.DescribeCommand;
-import dev.vt.cli.resource.ListCommand;
+import dev.vt.cli.resource.ListWithoutDatabasesCommand;
 import dev.vt.cli.resource.ResourceProvider;
 import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
@@ -35,7 +35,7 @@ public final class AppCli implements ResourceProvider {
     }
 
     private static void addAppsCommands(CommandSet apps) {
-        apps.add("list", () -> new ListCommand(APP));
+        apps.add("list", () -> new ListWithoutDatabasesCommand(APP, ""));
         apps.add("describe", () -> new DescribeCommand(APP));
         apps.add("create", AppCreateCommand::new)
                 .example("Create an app in a project", "vt apps create shop --project web");

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "status",
-        description = "Show the policy, last backup, last drill and problem of each volume, VM and site")
+        description = "Show the policy, last backup, last drill and problem of each database, volume, VM and site")
 final class StatusCommand extends VtCommand {
     @Option(names = "--problems", description = "Only those with a problem")
     private boolean problems;
@@ -48,7 +48,7 @@ final class StatusCommand extends VtCommand {
         rows.forEach(row -> table.row(
                 row.kind(),
                 row.name(),
-                row.policy().schedule(),
+                row.kind().equals("database") ? "continuous" : row.policy().schedule(),
                 row.policy().retention(),
                 row.lastBackupText(),
                 row.lastDrillText(),

@@ -36,6 +36,17 @@ final class ClientCommands {
         return session.target().env().as(Env.class).id();
     }
 
+    private static DatabaseWait forRole(String done, String envId) {
+        return new DatabaseWait(done, now -> {
+                        boolean ready = now.attachments().stream()
+                                .anyMatch(each -> each.envId().equals(envId) && each.ready());
+                        return new DatabaseWait.Step(
+                                ready ? Outcome.SUCCEEDED : now.status().equals("failed") ? Outcome.FAILED : null,
+                                now.status(),
+                                now.detail());
+                    });
+    }
+
     private static String instance(Database database) {
         if (database.instanceId().isEmpty() || database.status().equals("creating")) {
             throw new CliException(CliError.usage(
@@ -73,15 +84,28 @@ final class ClientCommands {
                     "attaching database " + database.name());
             String attached =
                     "attached database " + database.name() + " as " + requireNonNullElse(variable, "DATABASE_URL");
-            return new DatabaseWait(attached, now -> {
-                        boolean ready = now.attachments().stream()
-                                .anyMatch(each -> each.envId().equals(envId) && each.ready());
-                        return new DatabaseWait.Step(
-                                ready ? Outcome.SUCCEEDED : now.status().equals("failed") ? Outcome.FAILED : null,
-                                now.status(),
-                                now.detail());
-                    })
-                    .finish(session, wait, attached, response, new Receipt.Next("status", "vt status"));
+            return forRole(attached, envId).finish(session, wait, attached, response, new Receipt.Next("status", "vt status"));
+        }
+    }
+
+    @Command(name = "rotate", description = "Give an attached environment a new password, without downtime")
+    @SuppressWarnings("NullAway.Init")
+    static final class Rotate extends DatabaseCommand {
+        @Mixin
+        private WaitOptions wait;
+
+        @Override
+        protected int run(Session session) {
+            Database database = Database.findSource(session, nameOrId);
+            String envId = envId(session);
+            Doc response = session.change(
+                    "POST",
+                    database.path(session) + "/attachments/" + envId + "/rotate",
+                    null,
+                    "rotating a password of database " + database.name());
+            String rotated = "rotated the password for database " + database.name();
+            return forRole(rotated, envId)
+                    .finish(session, wait, rotated, response, new Receipt.Next("status", "vt status"), database.describe());
         }
     }
 

@@ -8,6 +8,7 @@ import dev.vt.cli.resource.DescribeCommand;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A database as the server reports it. */
@@ -28,12 +29,18 @@ record Database(
         String node,
         String region,
         @Nullable Standby standby,
+        Map<String, String> settings,
+        boolean allowCreateDatabase,
+        List<String> pendingRestart,
+        String settingsError,
+        String upgradeError,
+        List<String> staleCollations,
         List<Attachment> attachments,
         Backup backup,
         @Nullable Origin restoredFrom,
         @Nullable Run lastImport,
         @Nullable Run lastDrill) {
-    record Attachment(String envId, String variable, boolean ready) {}
+    record Attachment(String envId, String variable, boolean ready, boolean rotating) {}
 
     record Backup(
             String store,

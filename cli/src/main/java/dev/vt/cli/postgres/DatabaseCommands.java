@@ -175,6 +175,7 @@ final class DatabaseCommands {
                     "POST", database.path(session) + "/upgrade", body, "upgrading database " + database.name());
             Database upgraded = Database.of(response);
             return DatabaseWait.forSettled(upgraded)
+                    .unlessReverted(Database::upgradeError)
                     .finish(
                             session,
                             wait,

@@ -47,6 +47,16 @@ record DatabaseWait(String done, Function<Database, Step> progress) {
         });
     }
 
+    /** Fails if the database has settled by reverting the change. */
+    DatabaseWait unlessReverted(Function<Database, String> cause) {
+        return new DatabaseWait(done, now -> {
+            Step step = progress.apply(now);
+            return step.outcome() == Outcome.SUCCEEDED && !cause.apply(now).isEmpty()
+                    ? new Step(Outcome.FAILED, step.status(), cause.apply(now))
+                    : step;
+        });
+    }
+
     static DatabaseWait forRun(String what, Function<Database, Database.@Nullable Run> last) {
         return new DatabaseWait(what + " succeeded", now -> {
             Database.Run run = requireNonNull(last.apply(now));

@@ -6,6 +6,7 @@ import dev.vt.cli.output.Text;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.manifest.Sizes;
 import java.time.Instant;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
@@ -34,12 +35,19 @@ final class DescribeDatabaseCommand extends DatabaseCommand {
                 session,
                 "disk",
                 Sizes.text(database.diskBytes()) + (database.free().isEmpty() ? "" : ", " + database.free() + " free"));
+        new TreeMap<>(database.settings()).forEach((name, value) -> line(session, "setting", name + "=" + value));
+        line(session, "needs restart", String.join(", ", database.pendingRestart()));
+        line(session, "settings error", database.settingsError());
+        line(session, "upgrade error", database.upgradeError());
+        line(session, "needs reindex", String.join(", ", database.staleCollations()));
+        line(session, "apps may", database.allowCreateDatabase() ? "create databases" : "");
         for (Database.Attachment each : database.attachments()) {
             line(
                     session,
                     "attached to",
                     session.labels().of(each.envId()) + " as " + each.variable()
-                            + (each.ready() ? "" : " (role pending)"));
+                            + (each.ready() ? "" : " (role pending)")
+                            + (each.rotating() ? " (the previous password is still valid)" : ""));
         }
         line(
                 session,

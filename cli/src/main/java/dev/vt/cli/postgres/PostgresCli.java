@@ -40,10 +40,13 @@ public final class PostgresCli implements ResourceProvider {
     private static void addCommands(CommandSet postgres) {
         postgres.add("list", ListDatabasesCommand::new);
         postgres.add("describe", DescribeDatabaseCommand::new);
+        postgres.add("activity", ActivityCommand::new);
         postgres.add("create", DatabaseCommands.Create::new)
                 .example("Create a database", "vt postgres create main --wait");
         postgres.add("resize", DatabaseCommands.Resize::new)
                 .example("Grow its disk", "vt postgres resize main --disk 40Gi --wait");
+        postgres.add("configure", ConfigureCommand::new)
+                .example("Change a setting", "vt postgres configure main work_mem=16MB --wait");
         postgres.add("upgrade", DatabaseCommands.Upgrade::new)
                 .example("Install the latest minor version", "vt postgres upgrade main --wait");
         postgres.addParent("standby", "Add or remove the standby of a database", standby -> {
@@ -56,6 +59,8 @@ public final class PostgresCli implements ResourceProvider {
         postgres.add("delete", DatabaseCommands.Delete::new);
         postgres.add("attach", ClientCommands.Attach::new)
                 .example("Give an environment DATABASE_URL", "vt postgres attach main --app shop --env prod");
+        postgres.add("rotate", ClientCommands.Rotate::new)
+                .example("Replace the password in DATABASE_URL", "vt postgres rotate main --app shop --env prod");
         postgres.add("detach", ClientCommands.Detach::new);
         postgres.add("connect", ClientCommands.Connect::new)
                 .example("Run a query", "vt postgres connect main -- -c 'SELECT now()'");

@@ -46,6 +46,11 @@ public class ListCommand extends VtCommand {
         return _ -> true;
     }
 
+    /** Returns the items that the table shows. JSON output has all. */
+    protected List<Doc> tableRows(Session session, List<Doc> items) {
+        return items;
+    }
+
     /** Returns the filter of the target flags that did not already select the collection. */
     private Predicate<Doc> inTarget(Target target) {
         Predicate<Doc> wanted = _ -> true;
@@ -76,7 +81,7 @@ public class ListCommand extends VtCommand {
                     .toList();
             Table table =
                     new Table(columns.stream().map(ResourceType.Column::heading).toList());
-            items.forEach(item -> table.row(
+            tableRows(session, items).forEach(item -> table.row(
                     columns.stream().map(column -> column.cell().apply(item)).toList()));
             table.print(session);
         });

@@ -7,6 +7,7 @@ import dev.vt.cli.command.HelpGroup;
 import dev.vt.cli.resource.DeleteCommand;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.ListCommand;
+import dev.vt.cli.resource.ListWithoutDatabasesCommand;
 import dev.vt.cli.resource.ResourceProvider;
 import dev.vt.cli.resource.ResourceType;
 import dev.vt.cli.resource.ResourceType.Column;
@@ -108,7 +109,7 @@ public final class VolumeCli implements ResourceProvider {
     }
 
     private static void addVolumesCommands(CommandSet volumes) {
-        volumes.add("list", () -> new ListCommand(VOLUME));
+        volumes.add("list", () -> new ListWithoutDatabasesCommand(VOLUME, "-db-data(-[23])?"));
         volumes.add("describe", () -> new DescribeCommand(VOLUME));
         volumes.add("create", VolumeCommands.Create::new)
                 .example(
