@@ -12,9 +12,10 @@ nodes=(2)
 edges=()
 client_host=4
 source e2e/postgres/common.sh
+source e2e/postgres/administration.sh
 source e2e/postgres/launch.sh
 
-all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console launch node_loss lost_commits growth delete; }
+all_steps() { printf '%s\n' up create store attach settings roles other_user laptop upgrade restore major_upgrade before_deploy import full_disk drill console launch node_loss lost_commits growth delete; }
 
 # with_input TEXT COMMAND...
 with_input() { "${@:2}" <<<"$1"; }
