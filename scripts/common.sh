@@ -44,6 +44,7 @@ need_packages() {
       routes) wanted+=(mmdebstrap unbound python3-grpcio) ;;
       portable) wanted+=(mmdebstrap debian-archive-keyring qemu-user python3-yaml) ;;
       monitoring) wanted+=(prometheus python3) ;;
+      postgres-clients) wanted+=(python3-django python3-psycopg2) ;;
       faketime) wanted+=(libfaketime) ;;
       regions) wanted+=(vde-switch vde-wirefilter python3) ;;
       rival) wanted+=(etcd-server wrk) ;;

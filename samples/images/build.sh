@@ -2,7 +2,7 @@
 # samples/images/build.sh NAME...: builds images of Debian packages, as people bring them, as tags of the OCI layout guest/build/samples/images:
 # nginx, postgres, redis, java, node, chat, and stock_db and stock_web of samples/stock. They share their first layer.
 # Needs root, mmdebstrap, umoci and a mirror of Debian.
-# postgres17 and postgres18 are from conda-forge, and need micromamba.
+# postgres17, postgres18 and postgis (17 with PostGIS and pgvector) are from conda-forge, and need micromamba.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/../.."
 source scripts/common.sh
@@ -47,6 +47,22 @@ conda_postgres() { # VERSION ROOT
 }
 postgres17() { conda_postgres 17 "$1"; }
 postgres18() { conda_postgres 18 "$1"; }
+
+# Without raster support, and without the libraries that only it needs.
+postgis() {
+  local prefix=$1/opt/postgresql needed file
+  need_micromamba "PostGIS comes from conda-forge"
+  conda_create "$prefix" --relocate-prefix /opt/postgresql postgresql=17 postgis pgvector
+  rm -rf "$prefix"/{include,conda-meta,sbin,share/{doc,man,gdal,contrib,terminfo}} "$prefix"/lib/{*.a,postgis_raster*} \
+    "$prefix"/share/extension/postgis{_raster*,*--*--*}
+  find "$prefix/bin" ! -type d ! -name 'pg_*' ! -name pgbench ! -name postgres ! -name psql ! -name '*db' -delete
+  needed=$(find "$prefix"/{bin,lib} -maxdepth 1 -type f \( -path '*/bin/*' -o -name '*.so' ! -name 'lib*' \) -exec ldd {} + |
+    awk '$3 ~ /^\// { print $3 }' | sort -u | xargs realpath)
+  for file in "$prefix"/lib/lib*.so.*; do
+    grep -qxF "$(realpath -m "$file")" <<<"$needed" || rm "$file"
+  done
+  chroot "$1" useradd --system --uid 999 --user-group postgres
+}
 
 stock_db() {
   postgres "$1"
@@ -119,6 +135,12 @@ build_image() {
   esac
 }
 
+build_postgis() {
+  local layout=$1/layout
+  build_image "$1"
+  config postgis --config.env PATH=/opt/postgresql/bin:/usr/local/bin:/usr/bin:/bin --config.env PG_MAJOR=17 --config.cmd postgres
+}
+
 # add_tags SOURCE TARGET: merges one layout into another. The index is replaced last and no blob is deleted, so readers are safe.
 add_tags() {
   local file
@@ -133,10 +155,12 @@ add_tags() {
 }
 
 for name in "$@"; do
+  builder=build_image
   case "$name" in
     nginx | redis | node) inputs=() ;;
     postgres) inputs=("$here/postgres-start") ;;
     postgres1[78]) inputs=("$(declare -f conda_postgres conda_create)") ;;
+    postgis) builder=build_postgis inputs=("$(declare -f build_image conda_create)") ;;
     stock_db) inputs=("$(declare -f postgres)" samples/stock/db/entrypoint.sh) ;;
     stock_web) inputs=(samples/stock/web/app.py) ;;
     chat) inputs=(samples/chat/{.npmrc,package.json,package-lock.json,server.js}) ;;
@@ -144,6 +168,6 @@ for name in "$@"; do
     *) die "there is no sample image '$name'" ;;
   esac
   base=$(fixture image-base build_base "$(declare -f layer debian packages config)" "$(debian_generation)")
-  image=$(fixture "image-$name" build_image "$base" "$(declare -f "$name")" "${inputs[@]}")
+  image=$(fixture "image-$name" "$builder" "$base" "$(declare -f "$name")" "${inputs[@]}")
   with_lock images add_tags "$image/layout" guest/build/samples/images
 done
