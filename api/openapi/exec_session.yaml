@@ -56,6 +56,22 @@ paths:
       responses:
         "201": { $ref: "#/components/responses/ExecSessionMutation" }
         "200": { $ref: "#/components/responses/ExecSessionMutation" }
+  /v1/orgs/{org_id}/volumes/{volume_id}/upload:
+    post:
+      operationId: volumes.upload
+      summary: Create a single-use grant for an exec session that fills a new volume from a tar archive
+      description: The session prints "filled", or "unchanged" if the volume has been mounted or filled before. It also needs volumes:write.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                reason: { type: [string, "null"], maxLength: 500 }
+      responses:
+        "201": { $ref: "#/components/responses/ExecSessionMutation" }
+        "200": { $ref: "#/components/responses/ExecSessionMutation" }
   /v1/orgs/{org_id}/exec-sessions:
     get:
       operationId: exec_sessions.list

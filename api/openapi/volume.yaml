@@ -37,6 +37,21 @@ paths:
       responses:
         "201": { $ref: "#/components/responses/VolumeMutation" }
         "200": { $ref: "#/components/responses/VolumeMutation" }
+  /v1/orgs/{org_id}/envs/{env_id}/volumes:
+    post:
+      operationId: volumes.prepare
+      summary: Create the volumes of a release before the environment's first deploy
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [release_id]
+              properties:
+                release_id: { $ref: "#/components/schemas/Id" }
+      responses:
+        "200": { $ref: "#/components/responses/VolumeMutation" }
   /v1/orgs/{org_id}/volumes/{volume_id}:
     get:
       operationId: volumes.get

@@ -90,6 +90,17 @@ static int enter_target(const char *target) {
     return root;
 }
 
+// Confines this process to the target, and returns its root.
+static int start_writer(const char *target, pid_t agent) {
+    int root = enter_target(target);
+    if (!drop_privileges(CAP_TO_MASK(CAP_CHOWN) | CAP_TO_MASK(CAP_DAC_OVERRIDE) | CAP_TO_MASK(CAP_FOWNER) | CAP_TO_MASK(CAP_FSETID) |
+                             CAP_TO_MASK(CAP_MKNOD) | CAP_TO_MASK(CAP_SETFCAP),
+                         agent)) {
+        die("confine the writer");
+    }
+    return root;
+}
+
 int convert(const char *source, const char *target) {
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) < 0) {
@@ -99,12 +110,7 @@ int convert(const char *source, const char *target) {
     pid_t agent = getppid();
     pid_t reader = start_reader(source, ends[1], false);
     close(ends[1]);
-    int root = enter_target(target);
-    if (!drop_privileges(CAP_TO_MASK(CAP_CHOWN) | CAP_TO_MASK(CAP_DAC_OVERRIDE) | CAP_TO_MASK(CAP_FOWNER) | CAP_TO_MASK(CAP_FSETID) |
-                             CAP_TO_MASK(CAP_MKNOD) | CAP_TO_MASK(CAP_SETFCAP),
-                         agent)) {
-        die("confine the writer");
-    }
+    int root = start_writer(target, agent);
     int result = tree_write(stream);
     close(stream);
     if (result != 0) {
@@ -120,6 +126,15 @@ int convert(const char *source, const char *target) {
     if (result == 0 && status != 0) {
         return EXIT_DAMAGED;
     }
+    if (result == 0 && syncfs(root) < 0) {
+        die("flush the new file system");
+    }
+    return result;
+}
+
+int write_tree(const char *target) {
+    int root = start_writer(target, getppid());
+    int result = tree_write(STDIN_FILENO);
     if (result == 0 && syncfs(root) < 0) {
         die("flush the new file system");
     }

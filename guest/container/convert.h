@@ -13,4 +13,7 @@ int convert(const char *source, const char *target);
 // Writes the files of the ext4 file system in `source` to standard output, as the stream of tree.h for an archive. Returns an exit status.
 int read_tree(const char *source);
 
+// Creates the files of the stream on standard input in `target`, an empty ext4 that this host has created. Returns an exit status.
+int write_tree(const char *target);
+
 #endif

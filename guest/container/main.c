@@ -165,6 +165,9 @@ int main(int argc, char **argv) {
     if (argc == 3 && strcmp(argv[1], "read") == 0) {
         return read_tree(argv[2]);
     }
+    if (argc == 3 && strcmp(argv[1], "write") == 0) {
+        return write_tree(argv[2]);
+    }
     if (argc == 5 && strcmp(argv[1], "freeze") == 0) {
         return volume_freeze(argv[2], argv[3], atoi(argv[4]));
     }

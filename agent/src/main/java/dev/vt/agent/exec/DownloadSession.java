@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A session whose output is a file that this node produces: the tar archive of a volume snapshot, or a converted disk. It
+ * A session whose output is a file that this node produces: the tar archive of a volume snapshot, a converted disk, or the result of an upload. It
  * exits with 0 only if the output is complete. A platform thread writes it, and the thread that calls {@link #run} enforces the time limit.
  */
 final class DownloadSession implements NodeSession {
@@ -60,6 +60,8 @@ final class DownloadSession implements NodeSession {
             for (byte[] frame = call.read(); frame != null; frame = call.read()) {
                 if (request.getStdin() && ExecFrames.isInput(frame)) {
                     input.add(frame);
+                } else if (request.getStdin() && ExecFrames.isControl(frame, "eof")) {
+                    input.finish();
                 }
             }
         } catch (IOException | InterruptedException e) {

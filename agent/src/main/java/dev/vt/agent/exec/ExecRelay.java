@@ -1,8 +1,11 @@
 package dev.vt.agent.exec;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.vt.agent.actor.Timeline;
 import dev.vt.agent.pool.DiskConverter;
 import dev.vt.agent.volume.SnapshotArchives;
+import dev.vt.agent.volume.VolumeUploads;
 import dev.vt.api.node.DiskConversion;
 import dev.vt.api.proto.NodePlaneGrpc.NodePlaneBlockingV2Stub;
 import dev.vt.api.proto.OpenExec;
@@ -23,6 +26,7 @@ public final class ExecRelay {
 
     private final Function<String, Optional<GuestChannel>> guests;
     private final SnapshotArchives archives;
+    private final VolumeUploads uploads;
     private final DiskConverter converter;
     private final Timeline timeline;
     private final Map<String, NodeSession> sessions = new ConcurrentHashMap<>();
@@ -31,9 +35,11 @@ public final class ExecRelay {
     public ExecRelay(
             Function<String, Optional<GuestChannel>> guests,
             SnapshotArchives archives,
+            VolumeUploads uploads,
             DiskConverter converter,
             Timeline timeline) {
         this.archives = archives;
+        this.uploads = uploads;
         this.converter = converter;
         this.guests = guests;
         this.timeline = timeline;
@@ -78,6 +84,15 @@ public final class ExecRelay {
         String target = request.getInstanceId();
         if (target.startsWith("snap_")) {
             return new DownloadSession(request, (_, output) -> archives.write(target, id, output), call);
+        }
+        if (target.startsWith("vol_")) {
+            return new DownloadSession(
+                    request,
+                    (input, output) -> {
+                        output.write((uploads.fill(target, input) ? "filled\n" : "unchanged\n").getBytes(UTF_8));
+                        output.flush();
+                    },
+                    call);
         }
         if (target.equals(DiskConversion.TARGET)) {
             return new DownloadSession(

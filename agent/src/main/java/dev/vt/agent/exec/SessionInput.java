@@ -6,8 +6,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * The input frames of a session as a stream. One thread adds frames and another reads. The stream has no end: its
- * content must delimit itself, and the reader is interrupted when the session ends.
+ * The input frames of a session as a stream. One thread adds frames and another reads. The stream ends only if the
+ * client ends its input. The reader is interrupted when the session ends.
  */
 final class SessionInput extends InputStream {
     private static final int READ_AHEAD = 16;
@@ -16,6 +16,7 @@ final class SessionInput extends InputStream {
     private volatile boolean closed;
     private byte[] frame = {};
     private int position;
+    private boolean ended;
 
     /** Blocks while the reader is behind. */
     void add(byte[] input) throws InterruptedException {
@@ -24,10 +25,15 @@ final class SessionInput extends InputStream {
         }
     }
 
+    /** Ends the stream after the frames that were added. */
+    void finish() throws InterruptedException {
+        add(new byte[0]);
+    }
+
     @Override
     public int read() throws InterruptedIOException {
         fill();
-        return frame[position++] & 0xff;
+        return ended ? -1 : frame[position++] & 0xff;
     }
 
     @Override
@@ -36,6 +42,9 @@ final class SessionInput extends InputStream {
             return 0;
         }
         fill();
+        if (ended) {
+            return -1;
+        }
         int count = Math.min(length, frame.length - position);
         System.arraycopy(frame, position, buffer, offset, count);
         position += count;
@@ -44,8 +53,9 @@ final class SessionInput extends InputStream {
 
     private void fill() throws InterruptedIOException {
         try {
-            while (position >= frame.length) {
+            while (!ended && position >= frame.length) {
                 frame = frames.take();
+                ended = frame.length == 0;
                 // The first byte is the frame's type.
                 position = 1;
             }

@@ -54,6 +54,7 @@ import dev.vt.agent.vmbackup.DiskArchive;
 import dev.vt.agent.volume.SnapshotArchives;
 import dev.vt.agent.volume.VolumeServices;
 import dev.vt.agent.volume.VolumeStore;
+import dev.vt.agent.volume.VolumeUploads;
 import dev.vt.agent.volume.Volumes;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.MissingAddress;
@@ -297,6 +298,7 @@ public final class Agent implements AutoCloseable {
                 this::execChannel,
                 new SnapshotArchives(
                         pools.byName(), tools, () -> KernelBundle.file(options.kernelBundle(), "vt-container")),
+                new VolumeUploads(volumes, () -> KernelBundle.file(options.kernelBundle(), "vt-container")),
                 new DiskConverter(pools),
                 timeline);
         this.logQueries = new LogQueries(new LogReader(logs));

@@ -17,6 +17,8 @@ final class Ext4Superblock {
     private static final int AT = 1024;
     private static final int BLOCKS_LOW = 0x4;
     private static final int LOG_BLOCK_SIZE = 0x18;
+    private static final int MOUNT_TIME = 0x2c;
+    private static final int MOUNT_COUNT = 0x34;
     private static final int MAGIC = 0x38;
     private static final int INCOMPATIBLE = 0x60;
     private static final int NEEDS_RECOVERY = 0x4;
@@ -46,6 +48,15 @@ final class Ext4Superblock {
                 .filter(block -> block.getShort(MAGIC) == (short) 0xef53
                         && Long.reverseBytes(block.getLong(UUID_AT)) == wanted.getMostSignificantBits()
                         && Long.reverseBytes(block.getLong(UUID_AT + 8)) == wanted.getLeastSignificantBits())
+                .isPresent();
+    }
+
+    /** Returns whether no kernel has mounted the file system for writing. e2fsck resets the count, but not the time. */
+    static boolean wasNeverMounted(Path device) throws IOException {
+        return read(device)
+                .filter(block -> block.getShort(MAGIC) == (short) 0xef53
+                        && block.getInt(MOUNT_TIME) == 0
+                        && block.getShort(MOUNT_COUNT) == 0)
                 .isPresent();
     }
 

@@ -22,16 +22,16 @@ import java.util.TreeMap;
  * input is untrusted. Holes become zeros; devices and sockets are left out. Used by one thread.
  */
 final class TreeArchive {
-    private static final int CREATE = 1;
-    private static final int DATA = 2;
-    private static final int OWNER = 3;
-    private static final int XATTR = 4;
-    private static final int FINISH = 5;
-    private static final int LINK = 6;
+    static final int CREATE = 1;
+    static final int DATA = 2;
+    static final int OWNER = 3;
+    static final int XATTR = 4;
+    static final int FINISH = 5;
+    static final int LINK = 6;
     private static final int END = 7;
 
-    private static final int MAX_PAYLOAD = 256 << 10;
-    private static final int MAX_PATH = 4096;
+    static final int MAX_PAYLOAD = 256 << 10;
+    static final int MAX_PATH = 4096;
     private static final int MAX_XATTRS = 1024;
 
     /** Bounds the memory for the paths that hard links may refer to. */

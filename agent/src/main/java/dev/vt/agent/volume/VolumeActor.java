@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +38,9 @@ final class VolumeActor {
     private static final int MAILBOX = 8;
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
     private static final Duration MAX_RETRY = Duration.ofMinutes(5);
+
+    /** Set by the thread of an upload. No instance gets the volume meanwhile. */
+    final AtomicBoolean uploading = new AtomicBoolean();
 
     private final VolumeServices node;
     private final Mailbox<VolumeMessage> mailbox;
@@ -306,6 +311,7 @@ final class VolumeActor {
             case VolumeMessage.Desire desire -> onDesire(desire);
             case VolumeMessage.Attach attach -> onAttach(attach);
             case VolumeMessage.Holder holder -> onHolder(holder);
+            case VolumeMessage.Fill fill -> onFill(fill);
             case VolumeMessage.JobEnded(String jobId, JobResult end) -> jobs.ended(jobId, end, record());
             case VolumeMessage.ConversionEnded(VolumeConversion.Ended end) -> {
                 save(conversion.ended(end, record()));
@@ -345,6 +351,36 @@ final class VolumeActor {
         pool.ifPresent(in -> jobs.freeSnapshots(in, desire.volume()));
     }
 
+    private void onFill(VolumeMessage.Fill fill) {
+        try {
+            fill.answer().complete(fill(fill.device()));
+        } catch (IOException | PoolException e) {
+            fill.answer().completeExceptionally(e);
+        }
+    }
+
+    private VolumeMessage.Fill.Found fill(@Nullable StagedDevice filled) throws IOException {
+        VolumeRecord known = record();
+        Pool pool = node.pool(known.planned().pool())
+                .filter(found ->
+                        found.device(known.id()).isPresent() && known.planned().desired() != Desired.DELETED)
+                .orElseThrow(() -> new IOException("the node does not have this volume"));
+        if (known.holder() != null
+                || !Ext4Superblock.wasNeverMounted(pool.device(known.id()).orElseThrow())) {
+            return VolumeMessage.Fill.Found.USED;
+        }
+        if (jobs.isTakingSnapshot() || jobs.isFilling() || conversion.running().isPresent()) {
+            return VolumeMessage.Fill.Found.BUSY;
+        }
+        if (filled != null) {
+            HostOrigin origin = HostOrigin.of(filled.path()).orElse(null);
+            filled.commit();
+            log.info("volume filled from an archive volume={}", known.id());
+            save(known.withHostOrigin(origin).withStatus(known.status(), pool.size(known.id())));
+        }
+        return VolumeMessage.Fill.Found.BLANK;
+    }
+
     private void onAttach(VolumeMessage.Attach attach) {
         try {
             attach.answer().complete(attach(attach.instanceId(), attach.mount(), attach.host()));
@@ -371,6 +407,7 @@ final class VolumeActor {
         String holder = known.holder();
         if (holder != null && !holder.equals(instanceId)
                 || !List.of(instanceId).containsAll(node.guests().holders(known.id()))
+                || uploading.get()
                 || jobs.needsExclusiveAccess(pool)) {
             throw new AttachRefused("busy");
         }

@@ -1,6 +1,7 @@
 package dev.vt.agent.volume;
 
 import dev.vt.agent.diskjob.JobResult;
+import dev.vt.agent.pool.StagedDevice;
 import dev.vt.agent.volume.VolumeRecord.Status;
 import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.VolumeJob;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** A message to a volume's actor. */
 sealed interface VolumeMessage {
@@ -36,6 +38,19 @@ sealed interface VolumeMessage {
      * @param status {@code IN_USE}, {@code DETACHING}, or {@code AVAILABLE} once the VM is confirmed to have exited
      */
     record Holder(String instanceId, Status status) implements VolumeMessage {}
+
+    /**
+     * Replaces the device if it was never mounted.
+     *
+     * @param device null only to ask
+     */
+    record Fill(@Nullable StagedDevice device, CompletableFuture<Found> answer) implements VolumeMessage {
+        enum Found {
+            BLANK,
+            USED,
+            BUSY
+        }
+    }
 
     record ConversionEnded(VolumeConversion.Ended end) implements VolumeMessage {}
 

@@ -203,6 +203,14 @@ public final class Volumes implements BootResources.Volumes {
                 .toList();
     }
 
+    Optional<VolumeActor> actor(String volumeId) {
+        return Optional.ofNullable(actors.get(volumeId)).map(Running::actor);
+    }
+
+    VolumeServices services() {
+        return node;
+    }
+
     /** Returns the pools, sorted by name. */
     public List<Pool> pools() {
         return node.pools().values().stream()

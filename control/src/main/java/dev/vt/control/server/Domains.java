@@ -167,7 +167,7 @@ final class Domains {
                 new FenceHook(options.fenceHook()),
                 StorageDomain.vmBackupLookup(),
                 DeployDomain.deployLookup(),
-                StorageDomain.snapshotLookup(cluster.context.state()));
+                StorageDomain.transferLookup(cluster.context.state()));
         this.storage = new StorageDomain(cluster, fleet, apps, compute, pools);
         cluster.store.guard(storage.recoveryHold::check);
         this.network = new NetworkDomain(cluster, fleet, apps, compute, Databases::processNames);

@@ -50,7 +50,7 @@ import dev.vt.control.storage.volumebackup.BackupStores;
 import dev.vt.control.storage.volumebackup.JobGauges;
 import dev.vt.control.storage.volumebackup.JobReports;
 import dev.vt.control.storage.volumebackup.LostVolumes;
-import dev.vt.control.storage.volumebackup.SnapshotDownloads;
+import dev.vt.control.storage.volumebackup.TransferTargets;
 import dev.vt.control.storage.volumebackup.VolumeBackupAdapter;
 import dev.vt.control.storage.volumebackup.VolumeJobFeature;
 import dev.vt.control.storage.volumebackup.VolumeJobs;
@@ -122,6 +122,7 @@ public final class StorageDomain {
                 apps.envs,
                 volumes,
                 compute.instances,
+                apps.releases,
                 apps.desired,
                 apps.scales,
                 () -> cluster.committedConfig().storage(),
@@ -145,8 +146,8 @@ public final class StorageDomain {
         return new PlacementVolumes();
     }
 
-    public static Function<String, Optional<ExecTarget>> snapshotLookup(StateReader state) {
-        return new SnapshotDownloads(state)::find;
+    public static Function<String, Optional<ExecTarget>> transferLookup(StateReader state) {
+        return new TransferTargets(state)::find;
     }
 
     public static VmBackupLookup vmBackupLookup() {

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +24,20 @@ public final class TarReader {
     private static final String XATTR = "SCHILY.xattr.";
 
     private final InputStream in;
+    private final Predicate<String> keptXattrs;
     private final byte[] block = new byte[BLOCK];
     private final byte[] skipBuffer = new byte[1 << 16];
     private long position;
     private long skipBeforeNext;
 
     public TarReader(InputStream in) {
+        this(in, TarReader::isKept);
+    }
+
+    /** @param keptXattrs selects extended attributes by name */
+    public TarReader(InputStream in, Predicate<String> keptXattrs) {
         this.in = in;
+        this.keptXattrs = keptXattrs;
     }
 
     /** The values that pax and GNU headers set for the next entry. */
@@ -163,7 +171,7 @@ public final class TarReader {
             }
             String key = new String(content, space + 1, equals - space - 1, ISO_8859_1);
             byte[] value = Arrays.copyOfRange(content, equals + 1, end - 1);
-            if (key.startsWith(XATTR) && isKept(key.substring(XATTR.length()))) {
+            if (key.startsWith(XATTR) && keptXattrs.test(key.substring(XATTR.length()))) {
                 xattrBytes += value.length;
                 if (xattrBytes > MAX_XATTR_BYTES) {
                     throw invalid("an entry has too many extended attributes");

@@ -37,7 +37,7 @@ public final class ExecFeature implements Feature {
 
     /**
      * @param vms looks up a VM by id
-     * @param snapshots looks up a volume snapshot by id
+     * @param transfers looks up a volume or a snapshot by id
      * @param envProtected tests (org id, env id)
      * @param secrets the values to redact from stored commands
      * @param self this server's id
@@ -49,7 +49,7 @@ public final class ExecFeature implements Feature {
             KeyWrapper keys,
             InstanceDirectory instances,
             Function<String, Optional<ExecTarget>> vms,
-            Function<String, Optional<ExecTarget>> snapshots,
+            Function<String, Optional<ExecTarget>> transfers,
             NodeLinks links,
             ExecRelays relays,
             BiPredicate<String, String> envProtected,
@@ -69,7 +69,7 @@ public final class ExecFeature implements Feature {
                 sessions,
                 instances,
                 vms,
-                snapshots,
+                transfers,
                 links,
                 relays,
                 envProtected,

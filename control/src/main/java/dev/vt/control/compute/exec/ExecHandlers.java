@@ -19,6 +19,7 @@ import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.auth.Owners;
+import dev.vt.control.iam.auth.Permissions;
 import dev.vt.control.iam.auth.TokenSecrets;
 import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
@@ -63,8 +64,8 @@ final class ExecHandlers {
         }
     }
 
-    /** The body of a request to download a snapshot. */
-    record Download(@Nullable String reason) {}
+    /** The body of a request to download a snapshot or to fill a volume. */
+    record Transfer(@Nullable String reason) {}
 
     /** The body of a request for a VM's graphical console. */
     record Display(@Nullable String reason, @Nullable Integer maxDurationS) {}
@@ -86,6 +87,7 @@ final class ExecHandlers {
 
     private static final String FORWARD = "/v1/orgs/{org_id}/instances/{instance_id}/port-forwards";
     private static final String DOWNLOAD = "/v1/orgs/{org_id}/snapshots/{snapshot_id}/download";
+    private static final String UPLOAD = "/v1/orgs/{org_id}/volumes/{volume_id}/upload";
     private static final String INSTANCE = "/v1/orgs/{org_id}/instances/{instance_id}/exec";
     private static final String VM = "/v1/vms/{vm_id}/console";
     private static final String DISPLAY = "/v1/vms/{vm_id}/display";
@@ -106,7 +108,7 @@ final class ExecHandlers {
     private final ExecSessions sessions;
     private final InstanceDirectory instances;
     private final Function<String, Optional<ExecTarget>> vms;
-    private final Function<String, Optional<ExecTarget>> snapshots;
+    private final Function<String, Optional<ExecTarget>> transfers;
     private final NodeLinks links;
     private final ExecRelays relays;
     private final BiPredicate<String, String> envProtected;
@@ -121,7 +123,7 @@ final class ExecHandlers {
             ExecSessions sessions,
             InstanceDirectory instances,
             Function<String, Optional<ExecTarget>> vms,
-            Function<String, Optional<ExecTarget>> snapshots,
+            Function<String, Optional<ExecTarget>> transfers,
             NodeLinks links,
             ExecRelays relays,
             BiPredicate<String, String> envProtected,
@@ -134,7 +136,7 @@ final class ExecHandlers {
         this.sessions = sessions;
         this.instances = instances;
         this.vms = vms;
-        this.snapshots = snapshots;
+        this.transfers = transfers;
         this.links = links;
         this.relays = relays;
         this.envProtected = envProtected;
@@ -154,6 +156,7 @@ final class ExecHandlers {
                         .auditedAs("port_forward.grant"),
                 Endpoint.post("snapshots.download", DOWNLOAD, exec, this::download)
                         .auditedAs("snapshot.download"),
+                Endpoint.post("volumes.upload", UPLOAD, exec, this::upload).auditedAs("volume.upload"),
                 Endpoint.post("vms.console", VM, Access.operator(ExecPermissions.VM_SCOPE), this::console)
                         .auditedAs("exec.grant"),
                 Endpoint.post("vms.display", DISPLAY, Access.operator(ExecPermissions.VM_SCOPE), this::display)
@@ -219,27 +222,42 @@ final class ExecHandlers {
 
     /** Grants a session whose output is the snapshot's files. Who may run a command in the instance can read them too. */
     private Reply download(Call call) {
-        Download body = call.body(Download.class);
+        return transfer(call, call.pathParameter("snapshot_id"), false);
+    }
+
+    /** Grants a session whose input is the files of a volume. Its node accepts them only if it was never mounted. */
+    private Reply upload(Call call) {
+        return transfer(call, call.pathParameter("volume_id"), true);
+    }
+
+    private Reply transfer(Call call, String id, boolean upload) {
+        Transfer body = call.body(Transfer.class);
         new Checks().text("/reason", body.reason(), 500).done();
-        ExecTarget snapshot = snapshots
-                .apply(call.pathParameter("snapshot_id"))
+        ExecTarget target = transfers
+                .apply(id)
+                .filter(_ -> id.startsWith("vol_") == upload)
                 .filter(found -> call.org().orgId().equals(found.owner().orgId()))
                 .orElseThrow(Refusals::notFound);
-        String envId = snapshot.owner().envId();
+        if (upload) {
+            Permissions.requireScope(call, "volumes:write", target.owner());
+        }
+        String envId = target.owner().envId();
         if (envId != null) {
-            refuseIfProtected(call, envId, body.reason(), "a download from");
+            refuseIfProtected(call, envId, body.reason(), upload ? "an upload to" : "a download from");
         }
-        if (!snapshot.isRunning()) {
+        if (!target.isRunning()) {
+            String status = id + " is " + target.status();
             throw new ProblemException(Problem.of(
-                    ErrorCode.INVALID_STATE,
-                    "snapshot " + snapshot.id() + " is " + snapshot.status() + ", not succeeded"));
+                    ErrorCode.INVALID_STATE, upload ? "volume " + status : "snapshot " + status + ", not succeeded"));
         }
-        refuseUnlessReachable(snapshot);
-        if (sessions.open("instance_id", snapshot.id(), false) >= limits.get().execPerInstance()) {
+        refuseUnlessReachable(target);
+        if (sessions.open("instance_id", id, false) >= limits.get().execPerInstance()) {
             throw tooMany();
         }
-        Grant session = new Grant(List.of("download"), false, null, null, false, null, null, MAX_SECONDS, 0);
-        return grant(call, snapshot, request(call, snapshot, session), body.reason(), "snapshot.download");
+        Grant session = new Grant(
+                List.of(upload ? "upload" : "download"), false, null, null, upload, null, null, MAX_SECONDS, 0);
+        String action = upload ? "volume.upload" : "snapshot.download";
+        return grant(call, target, request(call, target, session), body.reason(), action);
     }
 
     private Reply forward(Call call) {
@@ -521,7 +539,7 @@ final class ExecHandlers {
         instances
                 .find(call.org().orgId(), found.instanceId())
                 .map(InstanceDirectory.Entry::nodeId)
-                .or(() -> snapshots.apply(found.instanceId()).map(ExecTarget::nodeId))
+                .or(() -> transfers.apply(found.instanceId()).map(ExecTarget::nodeId))
                 .ifPresent(nodeId -> relays.revoke(found.row().id(), nodeId));
         return reply;
     }

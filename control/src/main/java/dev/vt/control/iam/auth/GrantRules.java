@@ -84,6 +84,7 @@ final class GrantRules {
             volume_backup_drills.create volume_backup_drills.get
             volume_backup_policies.get volume_backup_policies.update
             volumes.adopt volumes.delete volumes.get volumes.move volumes.resize volumes.undelete volumes.update
+            volumes.prepare volumes.upload
             """;
 
     private static final String PARENT = """

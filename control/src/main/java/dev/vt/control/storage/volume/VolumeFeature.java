@@ -2,6 +2,7 @@ package dev.vt.control.storage.volume;
 
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.release.Releases;
 import dev.vt.control.apps.scale.Scales;
 import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.instance.Instances;
@@ -25,6 +26,7 @@ public final class VolumeFeature implements Feature {
     private final VolumeHandlers handlers;
     private final AttachmentHandlers attachments;
 
+    private final PreparationHandler preparation;
     private final HoldReconciler hold;
     private final VolumeReplacement replacement;
     private final List<OverviewSource> overview;
@@ -39,6 +41,7 @@ public final class VolumeFeature implements Feature {
             Envs envs,
             Volumes volumes,
             Instances instances,
+            Releases releases,
             DesiredReleases desired,
             Scales scales,
             Supplier<StorageSection> config,
@@ -46,6 +49,7 @@ public final class VolumeFeature implements Feature {
         this.handlers = new VolumeHandlers(mutations, state, envs, volumes, desired, scales);
         AttachmentChanges changes = new AttachmentChanges(volumes, instances, handlers::facts);
         this.attachments = new AttachmentHandlers(mutations, state, envs, volumes, changes);
+        this.preparation = new PreparationHandler(mutations, envs, releases, desired, volumes);
         this.replacement = new VolumeReplacement(volumes, envs, changes, handlers::wanted);
 
         this.hold = new HoldReconciler(volumes, state, system, config, clock);
@@ -68,7 +72,7 @@ public final class VolumeFeature implements Feature {
 
     @Override
     public List<Endpoint> endpoints() {
-        return Stream.of(handlers.endpoints(), attachments.endpoints())
+        return Stream.of(handlers.endpoints(), attachments.endpoints(), List.of(preparation.endpoint()))
                 .flatMap(List::stream)
                 .toList();
     }

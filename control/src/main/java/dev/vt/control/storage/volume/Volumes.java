@@ -567,6 +567,25 @@ public final class Volumes {
                 actions.stream().filter(VolumeAction.Create.class::isInstance).toList());
     }
 
+    /** Adds the volumes that a deploy of the release would create, and grows those that it would grow. Attaches none. */
+    void prepare(Draft draft, Env env, Release release) {
+        EffectiveManifest manifest = release.manifest().effective(env.name());
+        VolumePlanner.Scope scope = new VolumePlanner.Scope(manifest.processes().keySet(), true, false);
+        apply(
+                draft,
+                env,
+                VolumePlanner.plan(manifest, present(env.id()), scope).actions().stream()
+                        .filter(action -> action instanceof VolumeAction.Create || action instanceof VolumeAction.Grow)
+                        .toList(),
+                new Deployed(manifest, release.images(), Map.of(), release.id()));
+    }
+
+    public static Optional<Volume> findLive(Handle handle, String id) {
+        return handle.select("SELECT * FROM volumes WHERE id = ? AND deleted_at IS NULL", id)
+                .map((row, _) -> of(handle, row))
+                .findOne();
+    }
+
     public void grow(Draft draft, Env env, List<Volume> volumes, long sizeBytes) {
         VolumeWriter writer =
                 new VolumeWriter(this, draft, Objects.requireNonNull(env.row().orgId()), null);

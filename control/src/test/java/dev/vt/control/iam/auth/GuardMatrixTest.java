@@ -85,6 +85,7 @@ class GuardMatrixTest {
              "volumes.create": {"name": "extra", "size_bytes": 1073741824},
              "volumes.move": {"target_node_id": "NODE"},
              "volumes.resize": {"size_bytes": 32212254720},
+             "volumes.upload": {"reason": "test"},
              "volumes.update": {"name": "renamed"}}
             """.replace("NODE", NODE)
             .replace("MANIFEST", Json.toTree(Shop.MANIFEST).toString()));
