@@ -177,7 +177,11 @@ final class Domains {
         this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());
         this.continuousBackup = continuousBackup(options);
         this.storeSetup = new StoreSetupFeature(
-                cluster, storage.stores(), new RecoveryContents(this, options, running::usesAcme));
+                cluster,
+                storage.stores(),
+                new RecoveryContents(this, options, running::usesAcme),
+                () -> Stream.concat(storage.backupCatalog().stream(), sites.backupCatalog().stream())
+                        .toList());
         this.browserCli = new BrowserCliFeature(
                 cluster.context, iam.authenticator, group.role(), options.dataDir(), cluster::retainCredentialUntil);
 

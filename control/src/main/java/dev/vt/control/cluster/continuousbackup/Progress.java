@@ -37,7 +37,11 @@ record Progress(
         return state.side(LogSegments.UNTRACKED_KIND, KEY)
                 .map(record -> RecordJson.read(Json.parse(record.content()), Progress.class))
                 .filter(progress -> progress.store().equals(store))
-                .orElse(new Progress(store, 0, null, null, 0, 0, 0, null, null));
+                .orElse(nothing(store));
+    }
+
+    static Progress nothing(String store) {
+        return new Progress(store, 0, null, null, 0, 0, 0, null, null);
     }
 
     SideOperation put() {

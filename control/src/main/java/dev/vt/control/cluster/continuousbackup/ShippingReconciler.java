@@ -2,6 +2,7 @@ package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.objectstore.ObjectStore;
+import dev.vt.control.cluster.backupstore.MissingBackups;
 import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.metadata.Cluster;
 import dev.vt.control.cluster.metadata.Clusters;
@@ -35,6 +36,7 @@ final class ShippingReconciler implements Reconciler {
 
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+    private static final Duration CHECK_WHEN_IDLE = Duration.ofMinutes(1);
 
     /** Versions below this feature level cannot restore an archive with blocks. */
     private static final int BLOCKS_LEVEL = 6;
@@ -51,6 +53,7 @@ final class ShippingReconciler implements Reconciler {
     private final Deque<String> toDelete = new ArrayDeque<>();
     private boolean retentionPlanned;
     private Instant nextSegmentAt = Instant.MIN;
+    private Instant checkedAt = Instant.EPOCH;
     private volatile boolean failing;
 
     ShippingReconciler(ContinuousBackupFeature.Wiring wiring) {
@@ -103,8 +106,9 @@ final class ShippingReconciler implements Reconciler {
                 log.error("cannot back up the control plane store={}", name.get(), e);
             }
             failing = true;
-            if (!why.equals(recorded.error())) {
-                record(recorded, recorded.failed(why, now));
+            Progress known = Progress.read(state, name.get());
+            if (!why.equals(known.error())) {
+                record(known, known.failed(why, now));
             }
             return new ReconcileReport(1, 0, List.of(why));
         }
@@ -118,17 +122,22 @@ final class ShippingReconciler implements Reconciler {
         }
         // Blobs first, so that a stored deploy rarely lacks its image.
         current.images().run();
-        if (failing || isSegmentDue(current.chain(), config, now)) {
-            if (current.chain().hasArchive()) {
+        boolean segmentDue = failing || isSegmentDue(current.chain(), config, now);
+        if (segmentDue || Duration.between(checkedAt, now).abs().compareTo(CHECK_WHEN_IDLE) >= 0) {
+            checkedAt = now;
+            if (!current.chain().hasArchive()) {
+                String store = destination.store().name();
+                log.warn("the store has lost the full backup, starting a new one store={}", store);
+                wiring.context().system().asSystem(name(), draft -> {
+                    new MissingBackups(state).recordLoss(draft, store);
+                    draft.side(Progress.nothing(store).put());
+                });
+                current = start(destination, now);
+            } else if (segmentDue) {
                 Instant snapshotAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
                 current.chain().writeSegment(snapshotAt);
                 // Half of the limit, which leaves the other half for the upload.
                 nextSegmentAt = snapshotAt.plus(config.segmentEvery().dividedBy(2));
-            } else {
-                log.warn(
-                        "the store has lost the full backup, starting a new one store={}",
-                        destination.store().name());
-                current = start(destination, now);
             }
             current.images().run();
         }

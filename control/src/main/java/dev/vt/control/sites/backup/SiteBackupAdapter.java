@@ -1,5 +1,6 @@
 package dev.vt.control.sites.backup;
 
+import dev.vt.control.cluster.backupstore.MissingBackups;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
@@ -26,6 +27,7 @@ import java.util.function.Function;
 
 /** Connects site environments to the backup policy. A drill is a {@link DrillJob}. Thread-safe. */
 public final class SiteBackupAdapter implements BackupAdapter {
+    private final StateReader state;
     private final SiteBackups backups;
     private final SiteEnvs envs;
     private final Jobs jobs;
@@ -33,6 +35,7 @@ public final class SiteBackupAdapter implements BackupAdapter {
     private final DrillJob drill;
 
     public SiteBackupAdapter(StateReader state, SiteBackups backups, SiteEnvs envs, Jobs jobs) {
+        this.state = state;
         this.backups = backups;
         this.envs = envs;
         this.jobs = jobs;
@@ -54,6 +57,7 @@ public final class SiteBackupAdapter implements BackupAdapter {
         Map<String, List<SiteBackup>> recent =
                 backups.queries.recent(all.stream().map(SiteEnv::id).toList());
         Map<String, BackupPolicy> defaults = new HashMap<>();
+        Function<String, MissingBackups.Content> missing = new MissingBackups(state).lookup();
         return all.stream()
                 .map(env -> subject(
                         env,
@@ -61,6 +65,7 @@ public final class SiteBackupAdapter implements BackupAdapter {
                         schedules.apply(env).with(stored.apply(env.id())),
                         recent.getOrDefault(env.id(), List.of()),
                         drilled.apply(env.id())))
+                .map(subject -> subject.without(missing))
                 .toList();
     }
 
@@ -72,7 +77,8 @@ public final class SiteBackupAdapter implements BackupAdapter {
                 backups.schedules.defaults(env.orgId()),
                 backups.schedules.settings(env),
                 backups.queries.recent(List.of(env.id())).getOrDefault(env.id(), List.of()),
-                drills.of(env.id()));
+                drills.of(env.id()))
+                .without(new MissingBackups(state).lookup());
     }
 
     /** Only scheduled backups satisfy the schedule, because others may have another scope. */

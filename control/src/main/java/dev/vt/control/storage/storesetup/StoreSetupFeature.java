@@ -1,6 +1,7 @@
 package dev.vt.control.storage.storesetup;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.backup.recovery.Catalog;
 import dev.vt.backup.recovery.ClusterAccess;
 import dev.vt.backup.recovery.RecoveryFile;
 import dev.vt.backup.recovery.RecoveryObjects;
@@ -21,6 +22,7 @@ import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.overview.OverviewSource;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Reconciler;
@@ -80,9 +82,18 @@ public final class StoreSetupFeature implements Feature {
     private final BackupStores stores;
     private final StoreRecords records;
     private final RecoveryDocuments documents;
+    private final StoreAudit audit;
 
-    /** @param documents what the holder of a recovery file can read, by name; includes {@link ClusterAccess} */
-    public StoreSetupFeature(ClusterDomain cluster, BackupStores stores, Supplier<Map<String, Record>> documents) {
+    /**
+     * @param documents what the holder of a recovery file can read, by name; includes {@link ClusterAccess}
+     * @param catalog the volumes, VMs and site environments that have backups
+     */
+    public StoreSetupFeature(
+            ClusterDomain cluster,
+            BackupStores stores,
+            Supplier<Map<String, Record>> documents,
+            Supplier<List<Catalog.Subject>> catalog) {
+        this.audit = new StoreAudit(cluster.context, stores, catalog);
         this.cluster = cluster;
         this.stores = stores;
         this.records = new StoreRecords(cluster.store, cluster.keys, cluster.context.random());
@@ -114,7 +125,12 @@ public final class StoreSetupFeature implements Feature {
 
     @Override
     public List<Reconciler> reconcilers() {
-        return List.of(documents);
+        return List.of(documents, audit);
+    }
+
+    @Override
+    public List<OverviewSource> overview() {
+        return List.of(OverviewSource.problems("backup stores", Access.operator("cluster:read"), audit::problems));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.vt.control.storage.vmbackup;
 
+import dev.vt.control.cluster.backupstore.MissingBackups;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.compute.vm.DrillVms;
 import dev.vt.control.compute.vm.Vm;
@@ -66,6 +67,7 @@ public final class VmBackupAdapter implements BackupAdapter {
         Function<String, List<Drill>> drilled = drills.all();
         Set<String> drilling = drills.running().stream().map(Drill::workId).collect(Collectors.toSet());
         BackupPolicy defaults = defaults();
+        Function<String, MissingBackups.Content> missing = new MissingBackups(state).lookup();
         return state.read(Vms::existing).stream()
                 .filter(vm -> vm.operation() == null
                         || !drilling.contains(vm.operation().id()))
@@ -75,6 +77,7 @@ public final class VmBackupAdapter implements BackupAdapter {
                         stored.apply(vm.id()),
                         histories.getOrDefault(vm.id(), List.of()),
                         drilled.apply(vm.id())))
+                .map(subject -> subject.without(missing))
                 .toList();
     }
 
@@ -87,7 +90,8 @@ public final class VmBackupAdapter implements BackupAdapter {
             throw Refusals.deleted();
         }
         List<VmBackup> history = state.read(handle -> VmBackupQueries.of(handle, vm.id()));
-        return subject(vm, defaults(), policies.of(vm.id()), history, drills.of(vm.id()));
+        return subject(vm, defaults(), policies.of(vm.id()), history, drills.of(vm.id()))
+                .without(new MissingBackups(state).lookup());
     }
 
     private BackupSubject subject(

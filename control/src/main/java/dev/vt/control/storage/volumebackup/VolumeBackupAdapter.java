@@ -1,5 +1,6 @@
 package dev.vt.control.storage.volumebackup;
 
+import dev.vt.control.cluster.backupstore.MissingBackups;
 import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
@@ -60,9 +61,11 @@ public final class VolumeBackupAdapter implements BackupAdapter {
         Function<String, PolicySettings> stored = policies.all();
         Map<String, List<Drill>> drills = drills(null);
         BackupPolicy defaults = defaults();
+        Function<String, MissingBackups.Content> missing = new MissingBackups(state).lookup();
         return live.stream()
                 .filter(volume -> !isOfDrill(volume))
                 .map(volume -> subject(volume, defaults, stored.apply(volume.id()), attempts, drills))
+                .map(subject -> subject.without(missing))
                 .toList();
     }
 
@@ -78,7 +81,8 @@ public final class VolumeBackupAdapter implements BackupAdapter {
         if (volume.row().deleted()) {
             throw Refusals.deleted();
         }
-        return subject(volume, defaults(), policies.of(volume.id()), attempts(volume.id()), drills(volume.id()));
+        return subject(volume, defaults(), policies.of(volume.id()), attempts(volume.id()), drills(volume.id()))
+                .without(new MissingBackups(state).lookup());
     }
 
     private static BackupSubject subject(
