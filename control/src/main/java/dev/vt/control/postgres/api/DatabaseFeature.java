@@ -129,7 +129,7 @@ public final class DatabaseFeature implements Feature {
                         .withSignature(signature(
                                 "Copy another PostgreSQL database into an empty one",
                                 Kind.UPDATE,
-                                DatabaseHandlers.Import.class))
+                                ImportRequest.class))
                         .audited(),
                 Endpoint.put("databases.attach", ATTACHMENT, WRITE, attachments::attach)
                         .withSignature(signature(

@@ -96,16 +96,6 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
             @Nullable
             String name) {}
 
-    record Import(
-            @Doc("postgres://USER:PASSWORD@HOST:PORT/DATABASE. It is stored encrypted until the import ends.")
-            @Text(max = 2000)
-            String url) {
-        @Override
-        public String toString() {
-            return "Import[redacted]";
-        }
-    }
-
     @Ref("DatabaseLogin")
     record Login(String user, String password) {
         @Override
@@ -351,8 +341,7 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
     }
 
     Reply startImport(Call call) {
-        ImportSource source = ImportSource.parse(
-                RequestReader.read(call.bodyObject(), Import.class).url());
+        ImportSource source = RequestReader.read(call.bodyObject(), ImportRequest.class).source();
         return views.mutate(call, draft -> {
             Database database = running(views.changeable(call, "importing"));
             if (Database.Run.isRunning(database.lastImport())) {

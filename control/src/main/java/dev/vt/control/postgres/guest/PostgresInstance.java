@@ -163,15 +163,10 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
         text(LONG, Input.NONE, "check");
     }
 
-    public void importFrom(String importId, ImportSource source) throws IOException {
-        Map<String, String> variables = Map.of(
-                "SOURCE_HOST", source.host(),
-                "SOURCE_PORT", Integer.toString(source.port()),
-                "SOURCE_USER", source.user(),
-                "SOURCE_PASSWORD", source.password(),
-                "SOURCE_DATABASE", source.database(),
-                "SOURCE_SSLMODE", source.sslMode());
-        read(start(LONG, Input.NONE, variables, "import", importId));
+    /** Returns a sentence that names what was left out. */
+    public String importFrom(String importId, ImportSource source) throws IOException {
+        String report = read(start(LONG, Input.NONE, source.variables(), "import", importId));
+        return report.substring(0, Math.min(report.length(), 4000)).replaceAll("\\p{Cc}", " ").strip();
     }
 
     private String text(Duration timeout, Input input, String... task) throws IOException {
@@ -190,7 +185,13 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
 
     private InputStream start(Duration timeout, Input input, Map<String, String> variables, String... task)
             throws IOException {
-        String script = task[0].equals("scrub") ? TASKS_WITH_SCRUB : TASKS;
+        String script = switch (task[0]) {
+            case "scrub" -> TASKS_WITH_SCRUB;
+            case "import" ->
+                "import_awk='" + PostgresManifest.script("import.awk") + "'\n" + PostgresManifest.script("import.sh")
+                        + TASKS;
+            default -> TASKS;
+        };
         List<String> argv = Stream.concat(Stream.of("sh", "-c", script, "tasks.sh"), Stream.of(task))
                 .toList();
         return commands.start(

@@ -214,8 +214,9 @@ final class Worker {
     private Duration runImport(Database database, PostgresInstance instance) {
         String importId = requireNonNull(database.lastImport()).id();
         String failure = null;
+        String report = null;
         try {
-            instance.importFrom(importId, services.databases().importSource(database.id()));
+            report = instance.importFrom(importId, services.databases().importSource(database.id()));
         } catch (CommandFailedException e) {
             failure = e.getMessage();
         } catch (IOException e) {
@@ -224,7 +225,9 @@ final class Worker {
             }
             failure = Services.describe(e);
         }
-        Database.Run ended = Database.Run.ended(importId, failure, services.now());
+        Database.Run ended = report == null
+                ? Database.Run.ended(importId, failure, services.now())
+                : new Database.Run(importId, Database.Run.Status.SUCCEEDED, report, services.now());
         services.change(database.id(), (draft, current) -> {
             Databases.edit(draft, current).update(new DatabaseEvent.ImportChanged(ended));
             services.databases().setImportSource(draft, database.id(), null);

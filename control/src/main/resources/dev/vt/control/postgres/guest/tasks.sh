@@ -189,22 +189,6 @@ task_base_backup() { pg_basebackup -U postgres -D - -F tar -X none --checkpoint=
 # Reads every row, which also verifies the checksums of their pages.
 task_check() { pg_dump -U postgres -d app >/dev/null; }
 
-# import ID: copies the database that the SOURCE_* variables name, completely or not at all.
-task_import() {
-  [ ! -e "$volume/$1" ] || exit 0
-  tables=$(as_owner -c "SELECT count(*) FROM pg_stat_user_tables WHERE relid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')")
-  [ "$tables" = 0 ] || fail "the database is not empty; import into a new one"
-  # Only its owner may comment on an extension, and pg_dump cannot omit just those comments.
-  comments=$(as_owner -c "SELECT DISTINCT '--no-comments' FROM pg_extension WHERE extname <> 'plpgsql' AND extowner <> 'app'::regrole")
-  # If pg_dump fails, the dump is incomplete, and pg_restore rolls back.
-  PGHOST=$SOURCE_HOST PGPORT=$SOURCE_PORT PGUSER=$SOURCE_USER PGPASSWORD=$SOURCE_PASSWORD PGDATABASE=$SOURCE_DATABASE \
-    PGSSLMODE=$SOURCE_SSLMODE PGCONNECT_TIMEOUT=20 PGOPTIONS='' \
-    pg_dump -w -F custom -Z 0 --no-publications --no-subscriptions --no-tablespaces ${comments:+"$comments"} |
-    pg_restore -U admin -d app --single-transaction --no-owner --no-acl --no-tablespaces
-  : >"$volume/$1"
-  as_owner -c ANALYZE
-}
-
 # assign ASSIGNMENT: passes a role to member.sh, and reports what the member is doing. The name of the file holds all of it,
 # so the change is atomic, needs no free space, and a late call of an earlier leader has no effect.
 task_assign() {
