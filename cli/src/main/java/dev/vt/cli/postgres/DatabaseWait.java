@@ -81,7 +81,7 @@ record DatabaseWait(String done, Function<Database, Step> progress) {
                 result);
     }
 
-    private Waiter.Observation observe(Session session, Database database) {
+    Waiter.Observation observe(Session session, Database database) {
         Step step = progress.apply(session.api()
                 .get(database.path(session), "reading database " + database.name())
                 .as(Database.class));

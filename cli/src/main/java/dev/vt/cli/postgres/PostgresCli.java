@@ -69,6 +69,8 @@ public final class PostgresCli implements ResourceProvider {
                 .example("Copy without personal data", "vt postgres fork main --as staging --scrub scrub.sql --wait");
         postgres.add("drill", DataCommands.Drill::new);
         postgres.add("import", DataCommands.Import::new)
-                .example("Copy a database from elsewhere", "vt postgres import main --wait");
+                .example("Copy a database from elsewhere", "vt postgres import main --wait")
+                .example("Load a dump", "vt postgres import main --file latest.dump --wait");
+        postgres.add("dump", DumpCommand::new).example("Save a dump", "vt postgres dump main main.dump");
     }
 }
