@@ -6,6 +6,7 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -91,7 +92,13 @@ public final class ExecOptions {
 
     /** Runs a granted session without input, saves its output, and returns its exit code. */
     public static int save(Session session, Doc grant, OutputStream file) throws InterruptedException {
-        return new ExecConnection(session, grant, ExecTerminal.writingTo(session, file), Duration.ZERO).run();
+        return transfer(session, grant, InputStream.nullInputStream(), file);
+    }
+
+    /** Runs a granted session with this input and output, and returns its exit code. */
+    public static int transfer(Session session, Doc grant, InputStream in, OutputStream out)
+            throws InterruptedException {
+        return new ExecConnection(session, grant, ExecTerminal.redirected(session, in, out), Duration.ZERO).run();
     }
 
     /**

@@ -31,6 +31,7 @@ final class ExecTerminal implements AutoCloseable {
     private final @Nullable Attributes saved;
     private @Nullable VirtualTerminal virtual;
     private @Nullable OutputStream file;
+    private InputStream source = InputStream.nullInputStream();
 
     private ExecTerminal(Session session, @Nullable Terminal terminal, @Nullable Attributes saved) {
         this.session = session;
@@ -38,9 +39,10 @@ final class ExecTerminal implements AutoCloseable {
         this.saved = saved;
     }
 
-    /** For a session without input, whose output is saved. */
-    static ExecTerminal writingTo(Session session, OutputStream file) {
+    /** For a session whose input and output are not the user's. */
+    static ExecTerminal redirected(Session session, InputStream source, OutputStream file) {
         ExecTerminal opened = new ExecTerminal(session, null, null);
+        opened.source = source;
         opened.file = file;
         return opened;
     }
@@ -123,7 +125,7 @@ final class ExecTerminal implements AutoCloseable {
 
     /** Returns stdin instead of the terminal's own stream, whose close() can block on a pending read forever. */
     InputStream input() {
-        return file == null ? session.shell().in() : InputStream.nullInputStream();
+        return file == null ? session.shell().in() : source;
     }
 
     OutputStream output() {

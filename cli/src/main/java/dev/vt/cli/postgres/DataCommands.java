@@ -13,9 +13,12 @@ import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
 import dev.vt.cli.rollout.WaitOptions;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -172,27 +175,52 @@ final class DataCommands {
     static final class Import extends DatabaseCommand {
         private static final int MAX_URL_BYTES = 4096;
 
+        @Option(names = "--file", paramLabel = "FILE", description = "Read this file of pg_dump instead of a server")
+        private @Nullable String file;
+
+        @Option(names = "--schema", paramLabel = "NAME", description = "Import only this schema; repeatable")
+        private List<String> schemas = List.of();
+
+        @Option(names = "--exclude-schema", paramLabel = "NAME", description = "Leave out this schema; repeatable")
+        private List<String> excludedSchemas = List.of();
+
         @Mixin
         private WaitOptions wait;
 
         @Override
-        protected int run(Session session) throws IOException {
+        protected int run(Session session) throws IOException, InterruptedException {
             Database database = database(session);
+            Map<String, Object> body = new LinkedHashMap<>();
+            if (file == null) {
+                body.put("url", url(session));
+            } else {
+                Path path = session.shell().workingDirectory().resolve(file);
+                if (!Files.isRegularFile(path)) {
+                    throw usage(file + " must be a file of pg_dump, in the format custom, tar or plain");
+                }
+                body.put("upload", new DatabaseTransfer(session, database.id(), "vt postgres import").upload(path));
+            }
+            // Older servers do not know these fields.
+            if (!schemas.isEmpty() || !excludedSchemas.isEmpty()) {
+                body.put("schemas", schemas);
+                body.put("exclude_schemas", excludedSchemas);
+            }
+            Doc response =
+                    session.change("POST", database.path(session) + "/import", body, "importing into " + database.name());
+            return DatabaseWait.forRun("import", Database::lastImport)
+                    .finish(session, wait, "started an import into " + database.name(), response, database.describe());
+        }
+
+        private String url(Session session) throws IOException {
             Optional<String> typed =
                     SecretPrompt.read(session, "URL of the source (postgres://USER:PASSWORD@HOST/DATABASE): ");
             String url = typed.isPresent()
                     ? typed.get()
                     : new String(session.shell().in().readNBytes(MAX_URL_BYTES), UTF_8);
-            if (url.isBlank()) {
-                throw usage("type or pipe in the URL of the source database");
+            if (url.isBlank() || url.startsWith("PGDMP") || url.startsWith("--")) {
+                throw usage("type or pipe in the URL of the source database, or name a dump with --file");
             }
-            Doc response = session.change(
-                    "POST",
-                    database.path(session) + "/import",
-                    Map.of("url", url.strip()),
-                    "importing into " + database.name());
-            return DatabaseWait.forRun("import", Database::lastImport)
-                    .finish(session, wait, "started an import into " + database.name(), response, database.describe());
+            return url.strip();
         }
     }
 }
