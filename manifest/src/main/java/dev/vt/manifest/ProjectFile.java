@@ -12,13 +12,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A valid project file, which declares the apps and environments of a project. {@link ProjectSchema} describes the keys.
+ * A valid project file, which declares the databases, apps and environments of a project. {@link ProjectSchema} describes the keys.
  * A null component is a setting that the file does not manage.
  *
  * @param apps in the order of the file
  */
 @JsonNaming(SnakeCaseStrategy.class)
-public record ProjectFile(String schemaVersion, @Nullable String imageLayout, Project project, Map<String, App> apps) {
+public record ProjectFile(String schemaVersion, @Nullable String imageLayout, Project project, Map<String, Database> databases, Map<String, App> apps) {
     public static final String DEFAULT_NAME = "vt-project.toml";
 
     /** The result of {@link #read}. */
@@ -29,6 +29,18 @@ public record ProjectFile(String schemaVersion, @Nullable String imageLayout, Pr
     }
 
     public record Project(String name, @Nullable String description) {}
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Database(
+            @Nullable String image,
+            @Nullable String localImage,
+            @Nullable String region,
+            @Nullable Long memoryBytes,
+            @Nullable Long diskBytes,
+            @Nullable Boolean standby,
+            @Nullable Boolean allowCreateDatabase,
+            @Nullable String data,
+            Map<String, String> settings) {}
 
     public record App(
             @Nullable String description, @Nullable String manifest, Map<String, Env> envs) {}
@@ -44,6 +56,8 @@ public record ProjectFile(String schemaVersion, @Nullable String imageLayout, Pr
             @Nullable List<String> secrets,
             @Nullable String secretsFile,
             Map<String, String> sharedSecrets,
+            @Nullable Map<String, String> databases,
+            Map<String, String> volumeData,
             Map<String, Integer> scale,
             Map<String, String> localImages,
             @Nullable Egress egress,

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Checks the rules of a project file that involve several keys. */
 final class ProjectRules {
-    private static final List<String> NEED_MANIFEST = List.of("image", "local_images");
+    private static final List<String> NEED_MANIFEST = List.of("image", "local_images", "volume_data");
 
     private final Findings findings;
     /** By {@code APP/ENV}. */
@@ -37,6 +37,11 @@ final class ProjectRules {
             });
         });
         rules.envs.forEach(rules::env);
+        if (!root.has("image_layout")) {
+            root.tables("databases").values().stream()
+                    .flatMap(database -> new Fields(database).any("local_image").stream())
+                    .forEach(value -> findings.add(E_MISSING_KEY, value.at(), "needs the top-level key image_layout"));
+        }
     }
 
     private void images(Fields root, Fields app, Fields env) {
@@ -66,6 +71,14 @@ final class ProjectRules {
             Fields source = envs.get(from.value());
             if (source != null && source.sub("shared_secrets").has(secret)) {
                 findings.add(E_VALUE, from.at(), "must name the environment that holds the value, not another copy");
+            }
+        });
+        Set<String> attached = new HashSet<>();
+        env.textTable("databases").forEach((secret, database) -> {
+            if (!attached.add(database.value())) {
+                findings.add(E_DUPLICATE, database.at(), "an environment can attach a database only once");
+            } else if (env.sub("shared_secrets").has(secret)) {
+                findings.add(E_DUPLICATE, database.at(), "this secret is also in shared_secrets");
             }
         });
         Fields egress = env.sub("egress");

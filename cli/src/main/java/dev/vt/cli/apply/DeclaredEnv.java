@@ -4,10 +4,12 @@ import dev.vt.cli.image.LayoutImages;
 import dev.vt.cli.manifest.ManifestFile;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.ProjectFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param manifest null if nothing is deployed
  * @param secretValues from {@code secrets_file}
  * @param images the local images, by the reference that they replace
+ * @param volumeData by the name in the manifest; a file need not exist once its volume is filled
  */
 record DeclaredEnv(
         String app,
@@ -25,7 +28,13 @@ record DeclaredEnv(
         ProjectFile.Env settings,
         @Nullable ManifestFile manifest,
         Map<String, byte[]> secretValues,
-        Map<String, LayoutImages.Image> images) {
+        Map<String, LayoutImages.Image> images,
+        Map<String, Path> volumeData) {
+    /** Returns the names of the databases to attach, by secret. */
+    Map<String, String> databases() {
+        return Objects.requireNonNullElse(settings.databases(), Map.of());
+    }
+
     /** Returns {@code APP/ENV}, as the file refers to it. */
     String reference() {
         return app + "/" + name;

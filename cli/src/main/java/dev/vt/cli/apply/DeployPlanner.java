@@ -11,6 +11,7 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.manifest.ManifestFile;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Sizes;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,9 +29,11 @@ final class DeployPlanner implements ResourcePlanner {
     }
 
     private final Follower follower;
+    private final VolumeFiller volumes;
     private final Set<String> pushed = new HashSet<>();
 
-    DeployPlanner(Follower follower) {
+    DeployPlanner(Follower follower, VolumeFiller volumes) {
+        this.volumes = volumes;
         this.follower = follower;
     }
 
@@ -80,6 +83,9 @@ final class DeployPlanner implements ResourcePlanner {
                                 Change.update("image", image.name(), "replaces the processes that use it")));
             }
         }
+        state.pendingArchives(env)
+                .forEach((volume, archive) ->
+                        changes.add(Change.create("volume_data", volume, "from " + archive.getFileName())));
         if (!changes.isEmpty()) {
             Change deploy = new Change(current.isPresent() ? "update" : "create", "deploy", env.reference(), "", false);
             plan.add(
@@ -106,11 +112,13 @@ final class DeployPlanner implements ResourcePlanner {
         return changes;
     }
 
-    private void deploy(ProjectState state, DeclaredEnv env, ReleaseContent content, List<Change> shown) {
+    private void deploy(ProjectState state, DeclaredEnv env, ReleaseContent content, List<Change> shown)
+            throws IOException, InterruptedException {
         String releases = state.reader.path("apps", state.id(env.app())) + "/releases";
         String releaseId = content.releaseId()
                 .orElseGet(() -> ProjectState.resourceId(state.send(
                         "POST", releases, content.releaseBody(image -> LayoutImages.reference(state.session, image)))));
+        volumes.fill(env, releaseId);
         DeployPreview planned = state.reader.preview(state.id(env.reference()), Map.of("release_id", releaseId));
         List<Change> destructive =
                 planned.changes().stream().filter(Change::destructive).toList();

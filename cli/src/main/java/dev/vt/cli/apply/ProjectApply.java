@@ -22,14 +22,14 @@ import java.util.TreeMap;
 
 /** Runs {@code vt plan FILE} and {@code vt apply FILE}. */
 public final class ProjectApply {
-    /** A rollout did not succeed, so the remaining steps do not run. */
+    /** A rollout, or other work that a step waits for, did not succeed, so the remaining steps do not run. */
     private static final class RolloutException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         private final transient Waiter.Result result;
 
-        RolloutException(DeclaredEnv env, Waiter.Result result) {
-            super(env.reference(), null, false, false);
+        RolloutException(String subject, Waiter.Result result) {
+            super(subject, null, false, false);
             this.result = result;
         }
     }
@@ -52,13 +52,14 @@ public final class ProjectApply {
                     "the project file selects the project " + project + " with all its apps",
                     "remove --project, --app and --env");
         }
-        this.state = new ProjectState(session, source.file(), source.envs(), prune);
+        this.state = new ProjectState(session, source, prune);
         this.plan = new ProjectPlan(prune);
         List.of(
                         new StructurePlanner(),
+                        new DatabasePlanner(wait),
                         new SecretPlanner(),
                         new NetworkPlanner(),
-                        new DeployPlanner(this::follow),
+                        new DeployPlanner(this::follow, new VolumeFiller(state, wait)),
                         new ScalePlanner(),
                         new RoutePlanner())
                 .forEach(planner -> planner.plan(state, plan));
@@ -110,7 +111,7 @@ public final class ProjectApply {
                 state.declared.stream().filter(this::hasProcesses).forEach(this::awaitConvergence);
             }
         } catch (RolloutException e) {
-            return report(done, e.result, "the rollout of " + e.getMessage() + " has not succeeded; ");
+            return report(done, e.result, e.getMessage() + " has not succeeded; ");
         }
         return report(done, new Waiter.Result(Outcome.SUCCEEDED, List.of()), "");
     }
@@ -152,8 +153,13 @@ public final class ProjectApply {
     }
 
     private static void require(DeclaredEnv env, Waiter.Result result) {
+        require("the rollout of " + env.reference(), result);
+    }
+
+    /** Ends the apply unless the result is a success. */
+    static void require(String subject, Waiter.Result result) {
         if (result.outcome() != Outcome.SUCCEEDED) {
-            throw new RolloutException(env, result);
+            throw new RolloutException(subject, result);
         }
     }
 
@@ -182,7 +188,8 @@ public final class ProjectApply {
         result.reasons().forEach(reason -> session.out().println("  reason  " + Text.safe(reason)));
         urls.forEach(url -> session.out().println("  url     " + Text.safe(url.text())));
         if (!succeeded) {
-            session.out().println("  next    " + session.hint("vt status"));
+            String next = problem.startsWith("the rollout") ? session.hint("vt status") : "repeat the command to continue";
+            session.out().println("  next    " + next);
         } else if (!wait.isRequested()
                 && done.stream().anyMatch(step -> step.change().kind().equals("deploy"))) {
             session.out().println("  The rollouts continue. To follow them, repeat the command with --wait.");

@@ -17,6 +17,8 @@ final class ProjectPlan {
     enum Phase {
         /** Projects, apps and environments. */
         STRUCTURE,
+        /** Before the secrets, which may be copies of a database's URL. */
+        DATABASES,
         /** What instances need when they start, such as secrets and network policies. */
         PREREQUISITES,
         IMAGES,
@@ -62,6 +64,11 @@ final class ProjectPlan {
         } else {
             undeclared.add(deletion.change());
         }
+    }
+
+    /** For a change that interrupts a database. */
+    void requireConfirmation() {
+        changesProtectedEnv = true;
     }
 
     boolean prunes() {

@@ -94,16 +94,35 @@ public final class ProjectReader {
                 .findFirst();
     }
 
-    /** Leaves out the apps of managed databases, which only {@code vt postgres} changes. */
+    /** Leaves out the apps of managed databases. */
     public List<Named> apps(String projectId) {
         List<Named> all = allApps(projectId);
         List<String> managed = databaseApps(projectId, all);
         return all.stream().filter(app -> !managed.contains(app.name())).toList();
     }
 
-    /** Returns the names of the apps that run the project's managed databases. */
-    public List<String> databaseApps(String projectId) {
-        return databaseApps(projectId, allApps(projectId));
+    /** Returns the databases of the org, because an environment can attach one of another project. */
+    public List<DatabaseItem> databases() {
+        try {
+            return list(session.target().orgPath() + "/databases", "databases", DatabaseItem.class).stream()
+                    .filter(database -> !database.isTemporary())
+                    .toList();
+        } catch (CliException e) {
+            // Older servers have no databases.
+            if (e.error().code().equals("not_found")) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    DatabaseItem database(String id) {
+        return get(path("databases", id), "a database", DatabaseItem.class);
+    }
+
+    public Image imageOf(String instanceId) {
+        String release = get(path("instances", instanceId), "an instance", ProcessItem.class).releaseId();
+        return get(path("releases", release), "a release", Image.class);
     }
 
     /** Asks only if an app may be one, because older servers have no databases. */

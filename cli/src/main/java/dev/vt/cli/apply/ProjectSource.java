@@ -75,6 +75,20 @@ final class ProjectSource implements AutoCloseable {
         return envs;
     }
 
+    List<DeclaredDatabase> databases() throws IOException {
+        List<DeclaredDatabase> databases = new ArrayList<>();
+        for (var entry : file.databases().entrySet()) {
+            String image = entry.getValue().localImage();
+            String data = entry.getValue().data();
+            databases.add(new DeclaredDatabase(
+                    entry.getKey(),
+                    entry.getValue(),
+                    image == null ? null : localImage(image),
+                    data == null ? null : resolve(data, "databases." + entry.getKey() + ".data")));
+        }
+        return databases;
+    }
+
     private DeclaredEnv env(String appName, ProjectFile.App app, String name, ProjectFile.Env settings)
             throws IOException {
         String key = "apps." + appName + ".envs." + name;
@@ -86,7 +100,9 @@ final class ProjectSource implements AutoCloseable {
                 settings,
                 manifest == null ? null : manifest(existing(manifest, "the manifest of " + appName + "/" + name)),
                 secrets == null ? Map.of() : secrets(existing(secrets, key + ".secrets_file")),
-                images(settings));
+                images(settings),
+                volumeData(key, settings));
+        checkData(key, env);
         env.effective().ifPresent(effective -> checkScale(key, settings, effective));
         checkImages(key, env);
         for (String shared : settings.sharedSecrets().keySet()) {
@@ -98,13 +114,48 @@ final class ProjectSource implements AutoCloseable {
         return env;
     }
 
-    private Path existing(String relative, String what) {
-        Path named;
+    private Map<String, Path> volumeData(String key, ProjectFile.Env settings) {
+        Map<String, Path> files = new LinkedHashMap<>();
+        settings.volumeData().forEach((volume, named) -> files.put(volume, resolve(named, key + ".volume_data")));
+        return files;
+    }
+
+    private static void checkData(String key, DeclaredEnv env) {
+        for (String volume : env.volumeData().keySet()) {
+            if (env.effective().orElseThrow().volumes().stream().noneMatch(each -> each.name().equals(volume))) {
+                throw invalid(
+                        key + ".volume_data names " + volume + ", which is not a volume of the manifest",
+                        "correct the name, or remove it");
+            }
+        }
+        for (String secret : env.databases().keySet()) {
+            if (env.secretValues().containsKey(secret)) {
+                throw invalid(
+                        secret + " is both in " + env.settings().secretsFile() + " and in " + key + ".databases",
+                        "remove one of them");
+            }
+        }
+    }
+
+    /** For a file that the plan will read. */
+    static void requireData(Path data) {
+        if (!Files.isRegularFile(data)) {
+            throw invalid(
+                    "the data file " + data + " does not exist",
+                    "correct the path in the project file, or remove it to start without data");
+        }
+    }
+
+    private Path resolve(String relative, String what) {
         try {
-            named = path.resolveSibling(relative).normalize();
+            return path.resolveSibling(relative).normalize();
         } catch (InvalidPathException e) {
             throw invalid(what + " is not a valid path: " + e.getReason(), "correct " + path.getFileName());
         }
+    }
+
+    private Path existing(String relative, String what) {
+        Path named = resolve(relative, what);
         if (!Files.exists(named)) {
             throw invalid(
                     what + " is " + named + ", which does not exist",
@@ -137,13 +188,16 @@ final class ProjectSource implements AutoCloseable {
     private Map<String, LayoutImages.Image> images(ProjectFile.Env settings) throws IOException {
         Map<String, LayoutImages.Image> images = new LinkedHashMap<>();
         for (var entry : settings.localImages().entrySet()) {
-            if (layout == null) {
-                layout =
-                        new LayoutImages(session, existing(Objects.requireNonNull(file.imageLayout()), "image_layout"));
-            }
-            images.put(entry.getKey(), layout.find(entry.getValue()));
+            images.put(entry.getKey(), localImage(entry.getValue()));
         }
         return images;
+    }
+
+    private LayoutImages.Image localImage(String name) throws IOException {
+        if (layout == null) {
+            layout = new LayoutImages(session, existing(Objects.requireNonNull(file.imageLayout()), "image_layout"));
+        }
+        return layout.find(name);
     }
 
     private void checkImages(String key, DeclaredEnv env) {

@@ -7,9 +7,12 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
+import dev.vt.cli.postgres.DatabaseTransfer;
 import dev.vt.kernel.Digests;
 import dev.vt.manifest.ProjectFile;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +31,14 @@ final class ProjectState {
     final ProjectReader reader;
     final ProjectFile file;
     final List<DeclaredEnv> declared;
+    final List<DeclaredDatabase> declaredDatabases;
+
+    /** Those of the org, by name; read only if the file mentions databases. */
+    final Map<String, DatabaseItem> databases = new LinkedHashMap<>();
+
+    /** The dumps that remain to be imported, by database. */
+    final Map<String, Path> pendingDumps = new HashMap<>();
+
     final Optional<Named> project;
     final Map<String, Named> apps = new LinkedHashMap<>();
     /** By {@code APP/ENV}. */
@@ -43,11 +54,12 @@ final class ProjectState {
 
     private int requests;
 
-    ProjectState(Session session, ProjectFile file, List<DeclaredEnv> declared, boolean prune) {
+    ProjectState(Session session, ProjectSource source, boolean prune) throws IOException {
         this.session = session;
         this.reader = new ProjectReader(session);
-        this.file = file;
-        this.declared = declared;
+        this.file = source.file();
+        this.declared = source.envs();
+        this.declaredDatabases = source.databases();
         this.project = reader.project(projectName());
         project.ifPresent(found -> {
             ids.put("", found.id());
@@ -65,11 +77,53 @@ final class ProjectState {
                     .ifPresent(found ->
                             actual.put(env.reference(), ActualEnv.read(reader, env, found.id(), this::findEnv)));
         }
+        declared.forEach(env -> pendingArchives(env).values().forEach(ProjectSource::requireData));
+        readDatabases();
         if (prune) {
             undeclared()
                     .forEach(each -> cascades.put(
                             each.id(), DeletePlan.read(session, reader.path(each.kind() + "s", each.id()))));
         }
+    }
+
+    private void readDatabases() {
+        if (!declaredDatabases.isEmpty() || declared.stream().anyMatch(env -> env.settings().databases() != null)) {
+            reader.databases().forEach(database -> databases.put(database.name(), database));
+        }
+        for (DeclaredDatabase wanted : declaredDatabases) {
+            DatabaseItem found = databases.get(wanted.name());
+            if (found != null && !isInProject(found)) {
+                throw new CliException(CliError.of(
+                        "conflict",
+                        5,
+                        "name_taken",
+                        "another project of the org has a database " + found.name(),
+                        "rename it in the project file"));
+            }
+            Path data = wanted.data();
+            if (data != null && (found == null || (found.mayBeUnfilled() && mayBeEmpty(found)))) {
+                ProjectSource.requireData(data);
+                pendingDumps.put(wanted.name(), data);
+            }
+        }
+    }
+
+    private boolean mayBeEmpty(DatabaseItem database) {
+        try {
+            return !database.status().equals("ready") || new DatabaseTransfer(session, database.id(), "vt plan").isEmpty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CliException(CliError.interrupted());
+        }
+    }
+
+    boolean isInProject(DatabaseItem database) {
+        return database.projectId().equals(ids.get(""));
+    }
+
+    /** Returns the archives to unpack, by volume. */
+    Map<String, Path> pendingArchives(DeclaredEnv env) {
+        return actual(env).release().isEmpty() ? env.volumeData() : Map.of();
     }
 
     /** An app that the file does not declare, or such an environment of a declared app. */

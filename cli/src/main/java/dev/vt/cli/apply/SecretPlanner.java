@@ -45,6 +45,7 @@ final class SecretPlanner implements ResourcePlanner {
         Set<String> names =
                 new TreeSet<>(Objects.requireNonNullElse(env.settings().secrets(), List.of()));
         names.addAll(env.secretValues().keySet());
+        names.addAll(env.databases().keySet());
         names.addAll(env.settings().sharedSecrets().keySet());
         for (DeclaredEnv other : state.declared) {
             other.settings().sharedSecrets().forEach((name, from) -> {
@@ -77,6 +78,7 @@ final class SecretPlanner implements ResourcePlanner {
         List<String> missing = names.stream()
                 .filter(name -> !actual.names().contains(name)
                         && !env.secretValues().containsKey(name)
+                        && !env.databases().containsKey(name)
                         && !env.settings().sharedSecrets().containsKey(name))
                 .toList();
         if (missing.isEmpty()) {

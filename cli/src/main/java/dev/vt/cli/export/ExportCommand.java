@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt export}. The directory gets its name only when it is complete. */
-@Command(name = "export", description = "Write a project's file, Compose files, images and volumes to a directory")
+@Command(name = "export", description = "Write a project's file, Compose files, images and data to a directory")
 @SuppressWarnings("NullAway.Init")
 final class ExportCommand extends VtCommand {
     @Parameters(paramLabel = "DIRECTORY", description = "Directory to create")
@@ -31,7 +31,7 @@ final class ExportCommand extends VtCommand {
     @Option(names = "--no-images", description = "Do not copy the images")
     private boolean noImages;
 
-    @Option(names = "--no-volumes", description = "Do not copy the files of volumes")
+    @Option(names = "--no-volumes", description = "Do not copy the data of volumes and databases")
     private boolean noVolumes;
 
     @Option(

@@ -2,6 +2,7 @@ package dev.vt.cli.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vt.cli.apply.DatabaseItem;
 import dev.vt.cli.apply.ProjectReader;
 import dev.vt.cli.apply.ProjectReader.Env;
 import dev.vt.cli.apply.ProjectReader.Named;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * vt-project.toml
  * images/             one OCI layout
+ * databases/NAME.dump
  * apps/APP/ENV/       vt.toml, secrets.env, the files of {@link ComposeProject}, volumes/NAME.tar
  * </pre>
  */
@@ -48,8 +50,8 @@ final class ProjectExport {
             @Nullable String reason) {}
 
     private record Volume(
-            String id, String name, String envId, @Nullable Attachment attachment) {
-        record Attachment(String envId, String processType, String mountPath, boolean readOnly, String managedBy) {}
+            String id, String name, String envId, String manifestName, @Nullable Attachment attachment) {
+        record Attachment(String envId, String processType, String mountPath, boolean readOnly, String managedBy, String manifestName) {}
     }
 
     private record SecretValues(Map<String, Value> values) {
@@ -68,12 +70,14 @@ final class ProjectExport {
     private final Path root;
     private final Parts parts;
     private final ImageDownloads images;
+    private final List<DatabaseItem> databases;
     private final List<String> warnings = new ArrayList<>();
     private final List<String> composeFiles = new ArrayList<>();
 
     ProjectExport(Session session, Path root, Parts parts) {
         this.session = session;
         this.reader = new ProjectReader(session);
+        this.databases = reader.databases();
         this.root = root;
         this.parts = parts;
         this.images = new ImageDownloads(session, root.resolve(IMAGES), warnings::add);
@@ -88,11 +92,6 @@ final class ProjectExport {
     }
 
     void write(Named project) throws IOException, InterruptedException {
-        reader.databaseApps(project.id())
-                .forEach(
-                        app -> warnings.add(
-                                app
-                                        + " is a managed database and is not exported; dump it with pg_dump through vt postgres port-forward"));
         // Secrets come first, because the sign-in that permits them may be too old after the downloads.
         Map<Named, List<Source>> sources = new LinkedHashMap<>();
         for (Named app : reader.apps(project.id())) {
@@ -109,23 +108,30 @@ final class ProjectExport {
         for (var app : sources.entrySet()) {
             Map<String, ProjectFile.Env> envs = new LinkedHashMap<>();
             for (Source source : app.getValue()) {
-                envs.put(source.env().name(), env(project, source, volumes(source, volumes)));
+                envs.put(source.env().name(), env(project, source, volumes));
             }
             apps.put(
                     app.getKey().name(),
                     new ProjectFile.App(unlessEmpty(app.getKey().description()), null, envs));
         }
+        Map<String, ProjectFile.Database> declared = new DatabaseExport(session, root, parts, images, warnings::add)
+                .write(databases.stream()
+                        .filter(database -> database.projectId().equals(project.id()))
+                        .toList());
         ProjectFile file = new ProjectFile(
                 "v1",
                 Files.exists(root.resolve(IMAGES).resolve("index.json")) ? IMAGES : null,
                 new ProjectFile.Project(project.name(), unlessEmpty(project.description())),
+                declared,
                 apps);
         write(ProjectFile.DEFAULT_NAME, file.text().getBytes(UTF_8));
     }
 
-    private ProjectFile.Env env(Named project, Source source, List<ComposeProject.Mount> mounts)
+    private ProjectFile.Env env(Named project, Source source, List<Volume> volumes)
             throws IOException, InterruptedException {
         Env env = source.env();
+        List<ComposeProject.Mount> mounts = volumes(source, volumes);
+        Map<String, String> attached = attachments(project, source);
         List<RouteItem> routes = reader.routes(env.id());
         routes.stream()
                 .filter(route -> route.options().passwordProtected()
@@ -143,11 +149,16 @@ final class ProjectExport {
                                 + route.declared().address() + " are not exported"));
         List<String> secretNames = reader.secrets(env.id()).names();
         Optional<Map<String, byte[]>> values = source.secrets().filter(found -> !found.isEmpty());
-        if (values.isPresent()) {
+        // An attachment creates its secret, with the address and password of the new database.
+        List<String> ownNames = secretNames.stream().filter(name -> !attached.containsKey(name)).toList();
+        Map<String, byte[]> ownValues = new TreeMap<>(values.orElse(Map.of()));
+        ownValues.keySet().removeAll(attached.keySet());
+        warnOfAddresses(source, ownValues);
+        if (!ownValues.isEmpty()) {
             setMode(
-                    write(source.directory() + "/secrets.env", ComposeProject.secretsFile(values.get())),
+                    write(source.directory() + "/secrets.env", ComposeProject.secretsFile(ownValues)),
                     ComposeProject.PRIVATE);
-        } else if (!secretNames.isEmpty()) {
+        } else if (!ownNames.isEmpty()) {
             warn(source, "only the names of its secrets are exported; --with-secrets adds the values");
         }
         List<ProjectReader.Scale> scales = reader.scales(env.id());
@@ -177,9 +188,13 @@ final class ProjectExport {
                 env.logDays() == 0 ? null : env.logDays(),
                 env.logRedaction(),
                 reader.hasIpv4(env.id()),
-                release.isEmpty() && secretNames.isEmpty() ? null : secretNames,
-                values.isPresent() ? source.directory() + "/secrets.env" : null,
+                release.isEmpty() && secretNames.isEmpty() ? null : ownNames,
+                ownValues.isEmpty() ? null : source.directory() + "/secrets.env",
                 Map.of(),
+                attached.isEmpty() ? null : attached,
+                release.filter(_ -> parts.volumes())
+                        .map(found -> volumeData(source, found, volumes))
+                        .orElse(Map.of()),
                 storedCounts(scales, release, env),
                 localImages,
                 reader.egress(env.id()),
@@ -192,6 +207,50 @@ final class ProjectExport {
                         .filter(route -> !route.isInManifest())
                         .map(RouteItem::declared)
                         .toList());
+    }
+
+    /** Returns the names of the attached databases, by secret. */
+    private Map<String, String> attachments(Named project, Source source) {
+        Map<String, String> attached = new TreeMap<>();
+        for (DatabaseItem database : databases) {
+            database.variable(source.env().id()).ifPresent(secret -> {
+                attached.put(secret, database.name());
+                warn(
+                        source,
+                        database.projectId().equals(project.id())
+                                ? "Compose does not run database " + database.name() + "; load its dump elsewhere, and set " + secret
+                                : "database " + database.name() + " belongs to another project, and is not exported");
+            });
+        }
+        return attached;
+    }
+
+    private void warnOfAddresses(Source source, Map<String, byte[]> secrets) {
+        secrets.forEach((name, value) -> databases.stream()
+                .filter(database -> new String(value, UTF_8).contains(database.host()))
+                .forEach(database -> warn(
+                        source,
+                        "the secret " + name + " refers to database " + database.name()
+                                + ", whose copy will have other passwords")));
+    }
+
+    /** An attached volume takes precedence over the one that it has replaced. */
+    private static Map<String, String> volumeData(Source source, Release release, List<Volume> volumes) {
+        Map<String, String> archives = new TreeMap<>();
+        for (Volume volume : volumes) {
+            String archive = source.directory() + "/volumes/" + volume.name() + ".tar";
+            if (volume.attachment() instanceof Volume.Attachment attachment
+                    && attachment.envId().equals(source.env().id())) {
+                archives.put(attachment.manifestName(), archive);
+            } else if (volume.envId().equals(source.env().id())) {
+                archives.putIfAbsent(volume.manifestName(), archive);
+            }
+        }
+        archives.keySet()
+                .retainAll(release.manifest().effective(source.env().name()).volumes().stream()
+                        .map(EffectiveManifest.VolumeSpec::name)
+                        .toList());
+        return archives;
     }
 
     private Optional<Release> release(Source source) {

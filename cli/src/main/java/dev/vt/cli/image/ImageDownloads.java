@@ -43,6 +43,12 @@ public final class ImageDownloads {
         return name;
     }
 
+    /** Returns whether the image is in this cluster's own registry. */
+    public boolean isBuiltIn(String reference) throws IOException, InterruptedException {
+        return PushTarget.of(session, PushTarget.reference(reference).registry(), new LoginOptions())
+                .isBuiltIn();
+    }
+
     private Optional<String> pull(ImageReference reference) throws IOException, InterruptedException {
         String name = "localhost/" + reference.path().substring(reference.path().lastIndexOf('/') + 1) + ":"
                 + reference.digest().orElseThrow().hex().substring(0, TAG_LENGTH);

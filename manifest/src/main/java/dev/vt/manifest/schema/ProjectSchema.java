@@ -6,6 +6,7 @@ import static dev.vt.manifest.schema.ManifestSchema.key;
 import static dev.vt.manifest.schema.ManifestSchema.table;
 import static dev.vt.manifest.schema.ManifestSchema.text;
 
+import dev.vt.kernel.RegionName;
 import dev.vt.manifest.schema.Shape.FlagShape;
 import dev.vt.manifest.schema.Shape.IntegerShape;
 import dev.vt.manifest.schema.Shape.KnownKey;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 /** Schema v1 of the project file, {@code vt-project.toml}. */
 public final class ProjectSchema {
     private static final Pattern LONG_NAME = Pattern.compile("[a-z](?:[a-z0-9-]{0,62}[a-z0-9])?");
+    private static final Pattern DATABASE_NAME = Pattern.compile("[a-z](?:[a-z0-9-]{0,38}[a-z0-9])?");
     private static final Shape PATH = text(1, 1024);
     private static final Shape PORT = new IntegerShape(1, 65_535);
     private static final Shape ENV_REFERENCE = formed(
@@ -90,6 +92,20 @@ public final class ProjectSchema {
                             "For each secret, the environment from which the server copies its value.")
                     .or(Map.of()),
             key(
+                    "databases",
+                    new MapShape(
+                            "secret",
+                            ManifestSchema.VARIABLE,
+                            formed(1, 40, DATABASE_NAME.pattern(), "the name of a database"),
+                            0,
+                            16),
+                    "For each secret, the managed database that is attached as it."),
+            key(
+                            "volume_data",
+                            new MapShape("volume", ManifestSchema.NAME, PATH, 0, 16),
+                            "For each volume of the manifest, the tar archive that fills it before the first deploy.")
+                    .or(Map.of()),
+            key(
                             "scale",
                             new MapShape("process", ManifestSchema.NAME, new IntegerShape(0, 1000), 0, 16),
                             "Number of instances of each process.")
@@ -111,6 +127,21 @@ public final class ProjectSchema {
             key("envs", new MapShape("environment", ManifestSchema.NAME, ENV, 0, 256), "One table per environment.")
                     .or(Map.of()));
 
+    private static final TableShape DATABASE = table(
+            key("image", ManifestSchema.IMAGE_REFERENCE, "Image with which it is created. Defaults to that of the cluster."),
+            key("local_image", text(1, 512), "Name of the image in image_layout that replaces image."),
+            key("region", formed(1, 32, RegionName.PATTERN, "the name of a region"), "Region in which it is created."),
+            key("memory", new Shape.SizeShape(256L << 20), "Memory. A change restarts the server."),
+            key("disk", new Shape.SizeShape(1L << 30), "Minimum size of the disk."),
+            key("standby", new FlagShape(), "Whether it has a standby with automatic failover."),
+            key("allow_create_database", new FlagShape(), "Whether apps may create further databases."),
+            key("data", PATH, "Path of a file of pg_dump, which is imported if the database is empty and not attached."),
+            key(
+                            "settings",
+                            new MapShape("parameter", Pattern.compile("[a-z][a-z0-9_.]{0,62}"), text(0, 200), 0, 100),
+                            "PostgreSQL parameters. An empty value restores the default.")
+                    .or(Map.of()));
+
     /** The whole document. */
     public static final TableShape ROOT = table(
             key("schema_version", formed(0, 64, "v1", "\"v1\""), "Version of this schema. Must be v1.")
@@ -127,6 +158,8 @@ public final class ProjectSchema {
                                     DESCRIPTION),
                             "The project.")
                     .mandatory(),
+            key("databases", new MapShape("database", DATABASE_NAME, DATABASE, 0, 256), "One table per managed database.")
+                    .or(Map.of()),
             key("apps", new MapShape("app", LONG_NAME, APP, 0, 256), "One table per app, in the order of deployment.")
                     .or(Map.of()));
 
