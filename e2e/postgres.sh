@@ -13,8 +13,9 @@ edges=()
 client_host=4
 source e2e/postgres/common.sh
 source e2e/postgres/launch.sh
+source e2e/postgres/moving.sh
 
-all_steps() { printf '%s\n' up create store attach laptop upgrade restore major_upgrade before_deploy import full_disk drill console launch node_loss lost_commits growth delete; }
+all_steps() { printf '%s\n' up create store attach laptop dump import_file export apply_export delete_moved upgrade restore major_upgrade before_deploy import full_disk drill console launch node_loss lost_commits growth delete; }
 
 # with_input TEXT COMMAND...
 with_input() { "${@:2}" <<<"$1"; }
@@ -60,7 +61,7 @@ step_attach() {
   show 0 postgres describe main
   show 0 postgres list
   show 0 export "$home/exported" --no-images --no-volumes
-  expect_text "$work/all" 'pg-main is a managed database'
+  expect_text "$home/exported/vt-project.toml" 'DATABASE_URL = "main"'
   show 0 plan "$home/exported" --prune
   expect_no_text "$work/all" pg-main
   show 5 postgres delete main --yes
