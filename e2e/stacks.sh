@@ -147,8 +147,8 @@ step_apply() {
   show 10 plan "$exported" --exit-code
   expect_empty_list projects list
   show 0 apply "$exported" --wait --wait-timeout 10m
-  expect_within 120 counts_are 0
-  expect_within 30 prints '"visits":0' fetch -g 'http://[fd99::2]:8081/'
+  expect_within 120 counts_are 2
+  expect_within 30 prints '"visits":2' fetch -g 'http://[fd99::2]:8081/'
   show 0 plan "$exported" --prune --exit-code
   expect_text "$work/out" '^No changes'
   show 0 apply "$exported"
@@ -201,14 +201,14 @@ TOML
   echo API_KEY=second >"$home/staging.env"
   sed -i 's/redirect_to = "[^"]*"/strip_prefix = true, allow = ["192.0.2.4", "fd99:0::\/64"]/' "$file"
   converges "$file"
-  expect_within 30 prints '"visits":0' fetch "https://$domain/old"
+  expect_within 30 prints '"visits":2' fetch "https://$domain/old"
 }
 
 step_prune() {
   printf 'schema_version = "v1"\n[project]\nname = "default"\n[apps.blog.envs.prod]\n' >"$home/blog.toml"
   show 0 apply "$home/blog.toml"
   expect_text "$work/all" 'prune deletes'
-  counts_are 0 || fail "the app was deleted without --prune"
+  counts_are 2 || fail "the app was deleted without --prune"
   show 0 apply "$home/blog.toml" --prune --yes
   expect_text "$work/all" 'volume +shop-prod-db-data'
   expect_equal "$(operator apps list --project default --json | jq -r '.items[].name')" blog "the apps after the prune"

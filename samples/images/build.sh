@@ -53,7 +53,7 @@ postgis() {
   local prefix=$1/opt/postgresql needed file
   need_micromamba "PostGIS comes from conda-forge"
   conda_create "$prefix" --relocate-prefix /opt/postgresql postgresql=17 postgis pgvector
-  rm -rf "$prefix"/{include,conda-meta,sbin,share/{doc,man,gdal,contrib,terminfo}} "$prefix"/lib/{*.a,postgis_raster*} \
+  rm -rf "$prefix"/{include,conda-meta,sbin,share/{doc,man,gdal,contrib,terminfo}} "$prefix"/lib/{*.a,postgis_raster*,mod_spatialite*} \
     "$prefix"/share/extension/postgis{_raster*,*--*--*}
   find "$prefix/bin" ! -type d ! -name 'pg_*' ! -name pgbench ! -name postgres ! -name psql ! -name '*db' -delete
   needed=$(find "$prefix"/{bin,lib} -maxdepth 1 -type f \( -path '*/bin/*' -o -name '*.so' ! -name 'lib*' \) -exec ldd {} + |

@@ -3,8 +3,10 @@ package dev.vt.cli;
 import static dev.vt.cli.Fixtures.page;
 import static dev.vt.cli.GoldenCases.E;
 import static dev.vt.cli.GoldenCases.O;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.cli.json.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,7 @@ class ApplyTest {
                 .on("GET " + E + "/processes", page(Fixtures.process(1, 1, 0, "")))
                 .on("GET " + E + "/scale", DeployGoldens.scale(3))
                 .on("GET " + O + "/volumes", page())
+                .on("GET " + O + "/databases", page())
                 .on("GET " + O + "/releases/" + Fixtures.RELEASE_12, release)
                 .on("POST " + E + "/plan", Fixtures.plan());
         GoldenCases.changed(api, "POST " + APP + "/releases", "releases.create", release);
@@ -164,6 +167,39 @@ class ApplyTest {
         assertThat(vt("plan out --prune --exit-code").toString()).contains("No changes.");
         assertThat(vt("export out --project web").err()).contains("must be a new directory");
         assertThat(changes()).isEmpty();
+    }
+
+    private String withDatabase() throws IOException {
+        String database = PostgresGoldens.READY.replaceFirst("\\{", "{\"project_id\":\"" + Fixtures.PROJECT + "\",");
+        String path = O + "/databases/" + JsonReader.read(database.getBytes(UTF_8)).str("id");
+        api.on("GET " + O + "/databases", page(database)).on("GET " + path, database);
+        GoldenCases.changed(api, "POST " + path + "/resize", "databases.resize", database);
+        return path.replace(O, "");
+    }
+
+    @Test
+    void anExportDeclaresADatabaseInPlaceOfItsSecret() throws IOException {
+        withDatabase();
+
+        assertThat(vt("export out --project web --no-images --no-volumes").exit()).isZero();
+
+        assertThat(Files.readString(home.resolve("out/vt-project.toml")))
+                .contains("[databases.main]", "disk = \"10Gi\"", "DATABASE_URL = \"main\"", "secrets = [\"TOKEN\"]");
+        assertThat(vt("plan out --prune --exit-code").toString()).contains("No changes.");
+    }
+
+    @Test
+    void aDatabaseInUseIsResizedButNeitherFilledNorSilentlyReplaced() throws IOException {
+        String database = withDatabase();
+        declare(ROUTE + "databases.DATABASE_URL = 'other'\n[databases.other]\n");
+        assertThat(vt("apply --yes").err()).contains("replaces DATABASE_URL", "nothing was changed");
+        declare(ROUTE + "[databases.other]\ndata = 'deleted.dump'\n");
+        assertThat(vt("apply --yes").err()).contains("deleted.dump does not exist");
+
+        declare(ROUTE + "[databases.main]\nmemory = '2Gi'\ndisk = '1Gi'\ndata = 'deleted.dump'\n");
+        assertThat(vt("apply").err()).contains("confirmation_required");
+        assertThat(vt("apply --yes").exit()).isZero();
+        assertThat(changes()).containsExactly("POST " + database + "/resize {\"memory_bytes\":2147483648}");
     }
 
     @Test

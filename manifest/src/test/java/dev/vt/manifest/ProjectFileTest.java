@@ -68,6 +68,8 @@ class ProjectFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     protectd = true                                          | protected
+                    volume_data = { data = 'data.tar' }                      | no effect without a manifest
+                    databases = { A = 'main', B = 'main' }                   | only once
                     secrets = ['TOKEN=value']                                | without a value
                     image = 'shop:1'                                         | no effect without a manifest
                     network_policies = [{ from = 'web/prod', port = 1 }]     | must name another environment

@@ -7,6 +7,8 @@ import dev.vt.agent.pool.DirPool;
 import dev.vt.agent.pool.FileSystemTools;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.StagedDevice;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,6 +65,21 @@ class SnapshotArchivesTest {
                 .contains("./large f 4750 3000000:70")
                 .isEqualTo(shell("cd tree\n" + LIST));
         assertThat(directory.resolve("pool/partial")).isEmptyDirectory();
+    }
+
+    @Test
+    void anArchiveFillsANewFileSystemWithTheSameFiles() throws Exception {
+        shell("debugfs -w -R 'ea_set large user.note kept' " + device);
+        ByteArrayOutputStream exported = new ByteArrayOutputStream();
+        archive(exported);
+        shell("truncate -s 32M new.raw && mke2fs -q -t ext4 new.raw");
+
+        VolumeUploads.unpack(READER, new ByteArrayInputStream(exported.toByteArray()), directory.resolve("new.raw"));
+
+        Files.writeString(directory.resolve("list.sh"), LIST);
+        assertThat(shell("mkdir new && unshare -m sh -ec 'mount -o ro new.raw new; cd new; sh ../list.sh'"))
+                .isEqualTo(shell("cd tree\n" + LIST));
+        assertThat(shell("debugfs -R 'ea_list large' new.raw")).contains("user.note", "kept");
     }
 
     @Test

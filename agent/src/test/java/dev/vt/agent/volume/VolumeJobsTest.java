@@ -19,17 +19,27 @@ import dev.vt.api.node.VolumeJob.Kind;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.proto.JobCredentialsResponse;
 import dev.vt.api.proto.JobStatus;
+import dev.vt.api.proto.OpenExec;
+import dev.vt.api.proto.ToNode;
+import dev.vt.images.layer.TarEntry;
+import dev.vt.images.layer.TarWriter;
+import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import dev.vt.os.DiskFile;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.sim.GuestScript;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -99,6 +109,54 @@ class VolumeJobsTest {
         assertThat(Files.size(device(B))).isEqualTo(SIZE);
         assertThat(blocks(device(B))).as("zero runs are holes").isLessThan(SIZE / 512 / 2);
         Await.until("no key is left", () -> names(node.secretsDir()).isEmpty());
+    }
+
+    /** Needs root and a built guest. */
+    @Test
+    @Tag("slow")
+    void onlyACompleteArchiveFillsAVolumeAndOnlyOnce() throws Exception {
+        byte[] program = Files.readAllBytes(Path.of(System.getProperty("vt.root"), "guest/build/vt-container"));
+        node.bundle = Files.createDirectory(directory.resolve("bundle"));
+        Files.setPosixFilePermissions(
+                Files.write(node.bundle.resolve("vt-container"), program), PosixFilePermissions.fromString("rwx------"));
+        Files.writeString(
+                node.bundle.resolve("bundle.json"),
+                "{\"files\": {\"vt-container\": {\"sha256\": \"" + Digests.sha256Hex(program) + "\"}}}");
+        node.start();
+        makeVolume();
+
+        assertThat(upload(Arrays.copyOf(archive("cut", "a/note"), 1024))).contains("it is incomplete");
+        assertThat(upload(archive("outside", "../note"))).contains("contains ..");
+        assertThat(upload(archive("twice", "note", "note"))).contains("repeats an entry");
+        assertThat(upload(archive("first", "a/note"))).isEqualTo("filled\n");
+        assertThat(upload(archive("second", "a/note"))).isEqualTo("unchanged\n");
+        assertThat(debugfs("cat /a/note", device(A))).contains("first");
+    }
+
+    private static byte[] archive(String text, String... names) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (TarWriter tar = new TarWriter(out)) {
+            for (String name : names) {
+                tar.write(TarEntry.file(name, 0644, text.length()), new ByteArrayInputStream(text.getBytes(UTF_8)));
+            }
+        }
+        return out.toByteArray();
+    }
+
+    private String upload(byte[] archive) {
+        String id = "exec_" + ++cursor;
+        server.send(ToNode.newBuilder()
+                .setOpenExec(OpenExec.newBuilder().setExecId(id).setInstanceId(A).setStdin(true).setMaxDurationS(60))
+                .build());
+        FakeServer.ExecCall call = Await.value("dialled", PATIENCE, () -> Optional.ofNullable(server.execs.get(id)));
+        try {
+            call.send(0x01, archive);
+            call.send(0x10, "{\"type\":\"eof\"}".getBytes(UTF_8));
+        } catch (IllegalStateException ended) {
+            // The agent has answered without reading all input.
+        }
+        Await.until("ended", () -> call.ended);
+        return call.text(0x02) + call.text(0x03);
     }
 
     /** An operator has moved another node's disk into this node. */

@@ -153,6 +153,12 @@ class DisasterRecoveryTest {
         Files.createDirectory(store);
         awaitStored();
         assertThat(storedFiles()).as("a full backup and three blobs").hasSize(4);
+        assertThat(get("/v1/problems").findValuesAsText("code")).contains("backup_store_lost_content");
+
+        // No change of the log prompts this check.
+        FileTrees.delete(store.resolve("control-plane"));
+        server.advance(Duration.ofMinutes(1));
+        await("filled again", () -> Files.exists(store.resolve("control-plane")));
     }
 
     @Test

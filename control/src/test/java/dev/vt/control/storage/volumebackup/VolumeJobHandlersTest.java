@@ -14,6 +14,7 @@ import dev.vt.api.proto.JobCredentialsResponse;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.backup.recovery.Catalog;
 import dev.vt.backup.recovery.RecoveryFile;
+import dev.vt.control.cluster.backupstore.MissingBackups;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.testing.LogCapture;
 import dev.vt.control.testing.People;
@@ -30,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,7 @@ class VolumeJobHandlersTest {
     private Shop shop;
     private TestNode node;
     private String volume;
+    private int audits;
 
     @BeforeEach
     void make() {
@@ -314,6 +317,95 @@ class VolumeJobHandlersTest {
         planned(started.id());
         finish(started.id(), "succeeded", "");
         return started.id();
+    }
+
+    private void audit(Path store) {
+        ObjectNode body = Json.object();
+        body.putObject("document")
+                .putObject("backup")
+                .put("volume_keep_last", 20 + audits)
+                .putArray("stores")
+                .add("main=dir:" + store);
+        // Each change of the configuration starts a check.
+        assertThat(server.operator().ifMatch(audits++).put("/v1/cluster/config", body).code()).isEmpty();
+    }
+
+    private JsonNode status() {
+        return shop.client().get("/v1/backup-status").json().at("/items/0");
+    }
+
+    @Test
+    void aBackupThatItsStoreHasLostIsReportedAndReplacedOnce() throws IOException {
+        Path store = Files.createDirectory(server.dataDir().resolve("store"));
+        MissingBackups findings = new MissingBackups(server.control().store());
+        audit(store);
+        TestReply first = backup();
+        Path snapshots = Files.createDirectories(store.resolve(complete(first.id()), "snapshots"));
+        Files.createFile(snapshots.resolve("1"));
+        shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
+        audit(store);
+        await("seen", () -> !findings.of(volume).seen().isEmpty());
+        assertThat(status().at("/last_backup/id").asText()).isEqualTo(first.id());
+        assertThat(findings.lastLoss()).isEmpty();
+
+        Files.delete(snapshots.resolve("1"));
+        audit(store);
+        await("reported", () -> status().at("/problem/message").asText().contains("missing from the store"));
+        assertThat(status().has("last_backup")).isFalse();
+        assertThat(server.operator().get("/v1/problems").toString()).contains("backup_store_lost_content");
+        audit(store);
+        await("started", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
+        String second = get("/volumes/" + volume + "/backups").path("items").valueStream()
+                .map(item -> item.path("id").asText())
+                .filter(id -> !id.equals(first.id()))
+                .findFirst()
+                .orElseThrow();
+        complete(second);
+        audit(store);
+        await("also missing", () -> findings.of(volume).missing().size() == 2);
+        assertThat(Instant.parse(status().path("next_backup_at").asText())).isAfter(server.now());
+
+        Files.createFile(snapshots.resolve("2"));
+        audit(store);
+        await("replaced", () -> status().at("/last_backup/id").asText().equals(second));
+        assertThat(status().has("problem")).isFalse();
+        assertThat(findings.of(volume).missing()).containsExactly(first.id());
+        Files.createFile(snapshots.resolve("1"));
+        audit(store);
+        await("returned", () -> findings.of(volume).missing().isEmpty());
+    }
+
+    /** Returns the backup's repository. */
+    private String complete(String backupId) {
+        String snapshotId = get("/backups/" + backupId).path("snapshot_id").asText();
+        planned(snapshotId);
+        finish(snapshotId, "succeeded", "");
+        String repository = Objects.requireNonNull(planned(backupId).repository());
+        finish(backupId, "succeeded", "");
+        return repository;
+    }
+
+    @Test
+    void theFirstDeployUsesThePreparedVolumeAndEndsUploads() {
+        String manifest = """
+                schema_version = "v1"
+                volumes = [{ name = "files", size = "1Gi" }]
+                processes.web = { resources.memory = "128Mi", mounts = [{ volume = "files", path = "/files" }] }
+                """;
+        ObjectNode release = Json.object().put("release_id", shop.released("web", manifest));
+        String own = "/volumes?env_id=" + shop.envId();
+        for (int i = 0; i < 2; i++) {
+            assertThat(shop.client().post(shop.env() + "/volumes", release).status()).isEqualTo(200);
+        }
+        await("created", () -> get(own).at("/items/0/status").asText().equals("available"));
+        String upload = shop.org() + "/volumes/" + get(own).at("/items/0/id").asText() + "/upload";
+        assertThat(shop.client().post(upload, Json.object()).status()).isEqualTo(201);
+
+        shop.confirmNone();
+        shop.deployed("web", manifest);
+        assertThat(get(own).path("items")).hasSize(1);
+        assertThat(shop.client().post(upload, Json.object()).code()).isEqualTo("invalid_state");
+        assertThat(shop.client().post(shop.env() + "/volumes", release).code()).isEqualTo("invalid_state");
     }
 
     @Test
