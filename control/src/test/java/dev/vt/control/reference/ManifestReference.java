@@ -37,7 +37,7 @@ final class ManifestReference {
 
     static String projectFile() {
         Page page = new Page("vt-project.toml", "ProjectSchema", """
-                The project file declares the apps and environments of a project for [`vt apply`](../guides/apply-and-export.md).
+                The project file declares the databases, apps and environments of a project for [`vt apply`](../guides/apply-and-export.md).
                 Unknown keys are errors. Paths are relative to the file.
                 """);
         table(page, "Top level", "", "", ProjectSchema.ROOT);
