@@ -34,6 +34,11 @@ public record DatabaseItem(
         return restoredFrom != null && (restoredFrom.drill() || restoredFrom.temporary());
     }
 
+    /** Returns what the host names of its primary and its standby share. */
+    public String domain() {
+        return host.substring(host.indexOf('.'));
+    }
+
     public boolean hasStandby() {
         return standby != null && !standby.status().equals("removing");
     }

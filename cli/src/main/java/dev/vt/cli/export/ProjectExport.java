@@ -227,7 +227,7 @@ final class ProjectExport {
 
     private void warnOfAddresses(Source source, Map<String, byte[]> secrets) {
         secrets.forEach((name, value) -> databases.stream()
-                .filter(database -> new String(value, UTF_8).contains(database.host()))
+                .filter(database -> new String(value, UTF_8).contains(database.domain()))
                 .forEach(database -> warn(
                         source,
                         "the secret " + name + " refers to database " + database.name()

@@ -174,7 +174,10 @@ task_import() {
     (
       set -e
       tables=$(as_owner -c "SELECT count(*) FROM pg_stat_user_tables WHERE relid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')")
-      [ "$tables" = 0 ] || fail "the database is not empty; import into a new one"
+      if [ "$tables" != 0 ]; then
+        : >"$work/undo"
+        fail "the database is not empty; import into a new one"
+      fi
       if [ -n "$UPLOAD" ]; then import_upload; else import_server; fi
     ) 2>"$work/errors"
     status=$?
