@@ -27,8 +27,8 @@ import java.util.function.Function;
 public final class DatabaseTransfer {
     private static final int MAX_SECONDS = 24 * 3600;
 
-    /** The owner of a database can set these for all its sessions. */
-    private static final Map<String, String> VARIABLES = Map.of("PGOPTIONS", "-c role=none -c search_path=pg_catalog");
+    /** The owner of a database can set the role for all its sessions. */
+    private static final Map<String, String> VARIABLES = Map.of("PGOPTIONS", "-c role=none");
 
     /** The arguments are the suffix of the file, and its size. It leaves PostgreSQL 128 MiB. */
     private static final String UPLOAD = """
