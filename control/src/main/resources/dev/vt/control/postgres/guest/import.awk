@@ -68,7 +68,9 @@ function ends(line,    at, token) {
       line = substr(line, at + length(closer))
     }
     closer = ""
-    if (!match(line, /[ (,=]E\047|["\047]|--|\/\*|\$([A-Za-z_][A-Za-z_0-9]*)?\$/)) return line ~ /;[ \t]*$/
+    at = match(line, /[ (,=]E\047|["\047]|--|\/\*|\$([A-Za-z_][A-Za-z_0-9]*)?\$/)
+    if (!keep && (at ? substr(line, 1, at - 1) : line) ~ /;[ \t]*[^ \t]/) fail("line " NR " of the dump has text after the end of a statement")
+    if (!at) return line ~ /;[ \t]*$/
     token = substr(line, RSTART, RLENGTH)
     if (token == "--") return substr(line, 1, RSTART - 1) ~ /;[ \t]*$/
     closer = token == "/*" ? "*/" : token ~ /E\047/ ? "escaped" : token
