@@ -159,6 +159,7 @@ class DisasterRecoveryTest {
         FileTrees.delete(store.resolve("control-plane"));
         server.advance(Duration.ofMinutes(1));
         await("filled again", () -> Files.exists(store.resolve("control-plane")));
+        awaitStored();
     }
 
     @Test
