@@ -66,7 +66,7 @@ class DatabaseImportTest extends RunningPostgres17 {
 
         Map<String, byte[]> broken = Map.of(
                 "incomplete", plain.substring(0, plain.indexOf("CREATE POLICY")).getBytes(UTF_8),
-                "end of file", Arrays.copyOf(custom, custom.length - 150),
+                "end of file", Arrays.copyOf(custom, custom.length / 2),
                 "text after the end", plain.replace("TO authenticated;", "TO authenticated; SELECT 1;").getBytes(UTF_8),
                 "UTF-16", plain.getBytes(StandardCharsets.UTF_16),
                 "the image lacks: absent", plain.replace("EXISTS vector", "EXISTS absent").getBytes(UTF_8),
