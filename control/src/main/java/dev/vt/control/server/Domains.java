@@ -167,7 +167,7 @@ final class Domains {
                 new FenceHook(options.fenceHook()),
                 StorageDomain.vmBackupLookup(),
                 DeployDomain.deployLookup(),
-                StorageDomain.snapshotLookup(cluster.context.state()));
+                StorageDomain.transferLookup(cluster.context.state()));
         this.storage = new StorageDomain(cluster, fleet, apps, compute, pools);
         cluster.store.guard(storage.recoveryHold::check);
         this.network = new NetworkDomain(cluster, fleet, apps, compute, Databases::processNames);
@@ -177,7 +177,11 @@ final class Domains {
         this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());
         this.continuousBackup = continuousBackup(options);
         this.storeSetup = new StoreSetupFeature(
-                cluster, storage.stores(), new RecoveryContents(this, options, running::usesAcme));
+                cluster,
+                storage.stores(),
+                new RecoveryContents(this, options, running::usesAcme),
+                () -> Stream.concat(storage.backupCatalog().stream(), sites.backupCatalog().stream())
+                        .toList());
         this.browserCli = new BrowserCliFeature(
                 cluster.context, iam.authenticator, group.role(), options.dataDir(), cluster::retainCredentialUntil);
 
