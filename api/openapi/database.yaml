@@ -185,6 +185,12 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
         "201": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/backup:
+    post:
+      operationId: databases.backup
+      summary: Take a base backup of a database now
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
   /v1/orgs/{org_id}/databases/{database_id}/drill:
     post:
       operationId: databases.drill
@@ -214,6 +220,7 @@ components:
         region: { type: string }
         lag_bytes: { type: integer, description: The WAL that it has not stored yet. Absent unless it is connected. }
         in_sync_until: { $ref: "#/components/schemas/Time", description: A forced switchover can lose the commits since this time. }
+        serves_reads: { type: boolean, description: Whether read URLs lead to it. Otherwise they lead to the primary. }
       required: [status]
     DatabaseAttachment:
       type: object
@@ -237,8 +244,10 @@ components:
         gaps:
           type: array
           items: { $ref: "#/components/schemas/DatabaseBackupGap" }
-          description: "The periods in between that cannot be restored, because the primary changed."
+          description: "The periods in between that cannot be restored, because WAL is missing."
         pending_wal_bytes: { type: integer, description: The finished WAL that is not in the store yet. }
+        base_pending: { type: boolean, description: "Whether a base backup was requested or taken, but cannot be restored yet." }
+        lost_at: { $ref: "#/components/schemas/Time", description: When the store was found to have lost objects. The restore window excludes them. }
         error: { type: string }
     DatabaseOrigin:
       type: object

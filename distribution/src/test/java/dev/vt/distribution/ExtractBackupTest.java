@@ -140,6 +140,19 @@ class ExtractBackupTest {
 
         seal("log", "wal/0000000100000001000000aa");
         assertThat(vt(0, "shop --out gap")).contains("has lost the WAL segment");
+
+        sh(asOwner + """
+    touch db/standby.signal; echo 'wal_keep_size = 1GB' >>db/postgresql.conf; chown --reference db db/standby.signal
+    start db; pg pg_ctl -s promote; pg psql -Xqc 'INSERT INTO t VALUES (1)'
+    """);
+        for (String file : sh("ls db/pg_wal | grep ^00000002").lines().toList()) {
+            seal("db/pg_wal/" + file, "wal/" + file.toLowerCase(Locale.ROOT));
+        }
+        assertThat(vt(0, "shop --out promoted")).doesNotContain("the data ends");
+        assertThat(sh(asOwner + """
+    start promoted/data; for _ in {1..300}; do pg pg_isready -q && break; sleep 0.1; done
+    pg psql -XAtc 'SELECT count(*) FROM t'
+    """)).isEqualTo("2");
     }
 
     @Test

@@ -313,6 +313,7 @@ public record NodeNetwork(
      * @param ready whether the process's DNS name resolves to it
      * @param ports the ports that its process type declares, ascending
      * @param searchLabel the label in its DNS search domain; absent if that is the environment's current one
+     * @param alias a second name for it
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -322,7 +323,14 @@ public record NodeNetwork(
             String address,
             boolean ready,
             List<Integer> ports,
-            @Nullable String searchLabel) {
+            @Nullable String searchLabel,
+            @Nullable Alias alias) {
+        /** Creates a member without an alias. */
+        public Member(
+                String instanceId, String process, String address, boolean ready, List<Integer> ports, @Nullable String searchLabel) {
+            this(instanceId, process, address, ready, ports, searchLabel, null);
+        }
+
         /** Creates a member whose search domain is current. */
         public Member(String instanceId, String process, String address, boolean ready, List<Integer> ports) {
             this(instanceId, process, address, ready, ports, null);
@@ -332,6 +340,10 @@ public record NodeNetwork(
             ports = List.copyOf(ports);
         }
     }
+
+    /** A name with its own virtual address, like that of a process. TCP connections to its {@code port} reach {@code targetPort} of one instance. */
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Alias(String name, int port, int targetPort) {}
 
     /**
      * An instance's port that a route targets.

@@ -1,8 +1,11 @@
 package dev.vt.backup.extract;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.vt.backup.format.BackupFile;
 import dev.vt.backup.format.DatabaseLayout;
 import dev.vt.backup.format.ResourceKey;
+import dev.vt.backup.format.WalHistory;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.backup.recovery.Catalog;
 import dev.vt.images.layer.TarEntry;
@@ -11,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -24,8 +28,6 @@ import java.util.stream.Collectors;
 
 /** Builds a data directory from a base backup and the WAL after it, which PostgreSQL replays at its first start. Used by one thread. */
 record DatabaseFiles(ObjectStore store, Catalog.Subject database, Path out, IntConsumer progress) {
-    private static final int TIMELINE_DIGITS = 8;
-
     List<String> extract(Catalog.Backup backup) throws IOException {
         Catalog.Base base = Objects.requireNonNull(backup.base());
         Path data = Files.createDirectory(
@@ -35,8 +37,7 @@ record DatabaseFiles(ObjectStore store, Catalog.Subject database, Path out, IntC
             unpack(new TarReader(tar), data);
         }
         List<String> notes = new ArrayList<>();
-        copyWal(base.firstSegment(), Files.createDirectories(data.resolve("pg_wal")))
-                .ifPresent(notes::add);
+        copyWal(base.firstSegment(), data).ifPresent(notes::add);
         Files.delete(download());
         notes.add("start PostgreSQL "
                 + Files.readString(data.resolve("PG_VERSION")).strip()
@@ -64,37 +65,58 @@ record DatabaseFiles(ObjectStore store, Catalog.Subject database, Path out, IntC
     }
 
     /** Copies consecutive segments. Returns a warning if the store has later ones. */
-    private Optional<String> copyWal(String first, Path directory) throws IOException {
-        String root = DatabaseLayout.root(database.id());
-        NavigableSet<String> stored = store.list(DatabaseLayout.segment(root, "")).stream()
+    private Optional<String> copyWal(String first, Path data) throws IOException {
+        Path directory = Files.createDirectories(data.resolve("pg_wal"));
+        NavigableSet<String> stored = store.list(walObject("")).stream()
                 .map(entry -> DatabaseLayout.segmentName(entry.key()))
-                .filter(name -> name.length() == first.length())
                 .collect(Collectors.toCollection(TreeSet::new));
+        WalHistory history = followTimelines(first, stored, data);
+        stored.removeIf(name -> name.length() != first.length());
         String next = first;
         do {
-            try (InputStream segment = open(DatabaseLayout.segment(root, next))) {
-                int bytes = Math.toIntExact(Files.copy(segment, directory.resolve(next)));
-                progress.accept(bytes);
-                next = after(next, bytes);
+            try (InputStream segment = open(walObject(next))) {
+                progress.accept(Math.toIntExact(Files.copy(segment, directory.resolve(next))));
             }
+            next = history.segment(WalHistory.numberOf(next) + 1);
         } while (stored.contains(next));
-        String later = stored.higher(next);
-        if (later == null) {
+        if (stored.higher(next) == null) {
             return Optional.empty();
         }
         return Optional.of(
-                later.regionMatches(0, first, 0, TIMELINE_DIGITS)
+                stored.tailSet(next).stream().anyMatch(history::includes)
                         ? "the store has lost the WAL segment " + next + ", so the data ends before it"
                         : "the data ends at a failover or restore; later changes need a later base backup");
     }
 
-    /** A name is the timeline, the upper 32 bits of the position, and the number of the segment within those 4 GiB. */
-    static String after(String segment, int segmentBytes) {
-        long high = HexFormat.fromHexDigitsToLong(segment, 8, 16);
-        long number = HexFormat.fromHexDigitsToLong(segment, 16, 24) + 1;
-        boolean wraps = number * segmentBytes >= 1L << 32;
-        return "%s%08X%08X"
-                .formatted(segment.substring(0, TIMELINE_DIGITS), wraps ? high + 1 : high, wraps ? 0 : number);
+    /** Returns the newest timeline that descends from the base backup, and makes it the target of the recovery. */
+    private WalHistory followTimelines(String first, NavigableSet<String> stored, Path data) throws IOException {
+        for (String name : stored.tailSet(first, false).descendingSet()) {
+            if (!name.matches("[0-9A-F]{8}\\.HISTORY")) {
+                continue;
+            }
+            String file;
+            try (InputStream content = open(walObject(name))) {
+                file = new String(content.readAllBytes(), UTF_8);
+            }
+            WalHistory history = WalHistory.parse(WalHistory.timelineOf(name), file);
+            if (history.includes(first)) {
+                Files.writeString(data.resolve("pg_wal").resolve(WalHistory.fileName(history.timeline())), file);
+                // Only archive recovery changes timelines. It reads pg_wal when its command fails.
+                Files.writeString(data.resolve("recovery.signal"), "");
+                Files.writeString(
+                        data.resolve("postgresql.conf"),
+                        "\nrestore_command = 'exit 1'\nhot_standby = off\nrecovery_target_timeline = '"
+                                + history.timeline() + "'\n",
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
+                return history;
+            }
+        }
+        return new WalHistory(WalHistory.timelineOf(first), List.of());
+    }
+
+    private String walObject(String name) {
+        return DatabaseLayout.segment(DatabaseLayout.root(database.id()), name);
     }
 
     private Path download() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class DatabaseTest {
     private static String window(String since, String until) {
-        return new Database.Backup("main", Instant.parse(since), until, List.of(), 0, "").window();
+        return new Database.Backup("main", Instant.parse(since), until, List.of(), 0, false, "").window();
     }
 
     @Test

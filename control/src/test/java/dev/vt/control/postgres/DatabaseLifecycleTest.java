@@ -12,9 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +21,7 @@ import org.junit.jupiter.api.Test;
 class DatabaseLifecycleTest extends RunningDatabases {
     @Override
     Path binaries() throws IOException {
-        try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
-            return versions.max(Comparator.naturalOrder()).orElseThrow().resolve("bin");
-        }
+        return LocalNode.installedBinaries();
     }
 
     @Test

@@ -2,9 +2,11 @@ package dev.vt.control.postgres;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.vt.api.node.NodePlan;
 import dev.vt.api.proto.ExecFromNode;
 import dev.vt.api.proto.ExecToNode;
 import dev.vt.api.proto.OpenExec;
+import dev.vt.control.postgres.replication.Replication;
 import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestStream;
@@ -20,21 +22,36 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A node that runs the scripts of databases as local processes. Each environment gets a directory. */
 final class LocalNode {
     private static final Path SCRIPTS = Path.of("src/main/resources/dev/vt/control/postgres/guest");
 
-    private record Server(Map<String, String> variables, Process process) {}
+    /** Below the ephemeral ports, and different for concurrent test runs. */
+    private static final long STANDBY_PORTS = 20000 + ProcessHandle.current().pid() % 400 * 25;
+
+    private record Server(Map<String, String> variables, Process process, Path home) {}
 
     private final TestNode node;
     private final Path root;
     private final Path binaries;
-    private final Map<String, Server> servers = new HashMap<>();
+    private final Map<String, Server> servers = new LinkedHashMap<>();
     private final Thread dispatcher;
+    private final Set<String> killed = new HashSet<>();
+    private final int firstPort = freePort();
+    private volatile Map<String, String> pairing = Map.of();
+    private volatile Predicate<OpenExec> fatal = _ -> false;
+    private volatile int lastSegmentBytes;
     private volatile boolean closed;
 
     LocalNode(TestServer server, Path binaries) throws IOException {
@@ -49,7 +66,11 @@ final class LocalNode {
             Files.writeString(
                     root.resolve(script),
                     Files.readString(SCRIPTS.resolve(script))
-                            .replace("listen_addresses='*'", "listen_addresses=127.0.0.1"));
+                            .replace("listen_addresses='*'", "listen_addresses=127.0.0.1")
+                            .replace(
+                                    "primary_host=postgres primary_port=$PGPORT standby_host=standby",
+                                    "primary_host=127.0.0.1 primary_port=${PEER_PORT-} standby_host=127.0.0.1")
+                            .replace("20000 + epoch", STANDBY_PORTS + " + epoch"));
         }
         this.node = TestNode.on(server, name);
         this.dispatcher = Thread.ofVirtual().start(() -> {
@@ -62,16 +83,13 @@ final class LocalNode {
 
     /** Starts the instance on its first use. */
     private synchronized Server server(String instanceId) throws IOException {
-        if (closed) {
-            throw new IOException("the node is closed");
+        if (closed || killed.contains(instanceId)) {
+            throw new IOException("the instance is down");
         }
         if (!servers.containsKey(instanceId)) {
             Path home = Files.createDirectory(root.resolve("i" + servers.size()));
             Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
-            int port;
-            try (ServerSocket free = new ServerSocket(0)) {
-                port = free.getLocalPort();
-            }
+            int port = servers.isEmpty() ? firstPort : freePort();
             Map<String, String> variables = Map.of(
                     "PATH",
                     binaries + ":/usr/bin:/bin",
@@ -81,20 +99,81 @@ final class LocalNode {
                     home + "/run",
                     "PGPORT",
                     Integer.toString(port),
+                    "LEASE_SECONDS",
+                    Long.toString(Replication.LEASE.toSeconds()),
                     "MEMORY_MB",
                     "256",
                     "DISK_MB",
                     "1024");
-            // Each instance starts with the empty lock file that a power loss can leave.
-            String start = "mkdir $PGHOST && : >$PGHOST/.s.PGSQL.$PGPORT.lock && exec sh " + root + "/start.sh";
-            Process process = command(variables, List.of("sh", "-c", start))
-                    .redirectErrorStream(true)
-                    .redirectOutput(home.resolve("log").toFile())
-                    .start();
-            servers.put(instanceId, new Server(variables, process));
-            TestNode.await("the configuration is written", () -> Files.exists(home.resolve("run/disk-full.conf")));
+            boot(instanceId, variables, home);
         }
-        return servers.get(instanceId);
+        return requireNonNull(servers.get(instanceId));
+    }
+
+    private void boot(String instanceId, Map<String, String> variables, Path home) throws IOException {
+        // Each instance starts with the empty lock file that a power loss can leave.
+        String start = "mkdir $PGHOST && : >$PGHOST/.s.PGSQL.$PGPORT.lock && exec sh " + root + "/start.sh";
+        Process process = command(variables, List.of("sh", "-c", start))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(home.resolve("log").toFile()))
+                .start();
+        servers.put(instanceId, new Server(variables, process, home));
+        TestNode.await("the member runs", () -> Files.exists(home.resolve("run/applied")));
+    }
+
+    /** Returns the directory in the property {@code vt.postgres.bin}, or that of the system's newest PostgreSQL. */
+    static Path installedBinaries() throws IOException {
+        try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
+            return Path.of(System.getProperty(
+                    "vt.postgres.bin", versions.max(Comparator.naturalOrder()).orElseThrow() + "/bin"));
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0)) {
+            return free.getLocalPort();
+        }
+    }
+
+    /** Lets the first instances of both nodes reach each other as the members of one database. */
+    void pairWith(LocalNode other) {
+        pairing = Map.of("PEER_PORT", Integer.toString(other.firstPort));
+        other.pairing = Map.of("PEER_PORT", Integer.toString(firstPort));
+    }
+
+    /** Returns the instance that was started first. */
+    synchronized String first() {
+        return servers.keySet().iterator().next();
+    }
+
+    synchronized boolean runs(String instanceId) {
+        return servers.containsKey(instanceId) && !killed.contains(instanceId);
+    }
+
+    @Nullable
+    NodePlan plan() {
+        return node.plan();
+    }
+
+    /** Kills an instance without reporting it. Its commands fail until {@link #revive}. */
+    synchronized void kill(String instanceId) throws IOException {
+        Process process = server(instanceId).process();
+        killed.add(instanceId);
+        List<ProcessHandle> descendants = process.descendants().toList();
+        process.destroyForcibly();
+        descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Kills the instance of the next matching command after it has run, and drops its result. */
+    void killAfter(Predicate<OpenExec> command) {
+        fatal = command;
+    }
+
+    synchronized void revive(String instanceId) throws IOException {
+        killed.remove(instanceId);
+        Server server = server(instanceId);
+        DurableFiles.deleteTree(server.home().resolve("run"));
+        boot(instanceId, server.variables(), server.home());
     }
 
     private ProcessBuilder command(Map<String, String> variables, List<String> argv) {
@@ -106,6 +185,7 @@ final class LocalNode {
         ProcessBuilder builder = new ProcessBuilder(line).directory(root.toFile());
         builder.environment().clear();
         builder.environment().putAll(variables);
+        builder.environment().putAll(pairing);
         return builder;
     }
 
@@ -115,9 +195,7 @@ final class LocalNode {
 
     /** Returns the directory with the volume, the scratch files and the log of an instance. */
     Path home(String instanceId) throws IOException {
-        return requireNonNull(
-                Path.of(requireNonNull(server(instanceId).variables().get("PGDATA")))
-                        .getParent());
+        return server(instanceId).home();
     }
 
     /** Runs a psql script in the database {@code app}. */
@@ -144,13 +222,23 @@ final class LocalNode {
             variables.putAll(request.getEnvMap());
             Process process = command(variables, request.getArgvList()).start();
             Thread.ofPlatform().daemon().start(() -> feed(call, process));
+            int sent = 0;
             byte[] buffer = new byte[16 << 10];
             for (int n = process.getInputStream().read(buffer);
                     n >= 0;
                     n = process.getInputStream().read(buffer)) {
                 call.send(TestNode.frame(0x02, Arrays.copyOf(buffer, n)));
+                sent += n;
+            }
+            if (request.getArgvList().contains("segment")) {
+                lastSegmentBytes = sent;
             }
             call.send(TestNode.frame(0x03, process.getErrorStream().readAllBytes()));
+            if (fatal.test(request)) {
+                fatal = _ -> false;
+                kill(request.getInstanceId());
+                return;
+            }
             call.send(TestNode.frame(
                     0x11,
                     Json.bytes(Json.object().put("exit_code", process.waitFor()).put("reason", "exited"))));
@@ -180,19 +268,29 @@ final class LocalNode {
     }
 
     void close() throws IOException, InterruptedException {
+        if (closed) {
+            return;
+        }
         closed = true;
         dispatcher.join();
         node.close();
         synchronized (this) {
             for (Server server : servers.values()) {
+                List<ProcessHandle> descendants = server.process().descendants().toList();
                 server.process().destroy();
                 if (!server.process().waitFor(Duration.ofSeconds(10))) {
                     server.process().descendants().forEach(ProcessHandle::destroyForcibly);
                     server.process().destroyForcibly().waitFor();
                 }
+                descendants.forEach(ProcessHandle::destroyForcibly);
             }
         }
         DurableFiles.deleteTree(root);
+    }
+
+    /** Returns how much was sent for the last WAL segment. */
+    int lastSegmentBytes() {
+        return lastSegmentBytes;
     }
 
     String id() {

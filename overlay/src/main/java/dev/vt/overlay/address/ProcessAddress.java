@@ -7,7 +7,10 @@ import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.kernel.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -28,15 +31,19 @@ public record ProcessAddress(String envId, String process, Ipv6Prefix ipv6, Stri
         members = List.copyOf(members);
     }
 
-    /** Returns the addresses of an environment's processes, by name. A standalone VM has none, because its own is stable. */
+    /** Returns the addresses of an environment's processes and aliases, by name. A standalone VM has none, because its own is stable. */
     public static List<ProcessAddress> of(Subnet subnet, Environment env) {
         if (env.envId().equals(Environment.VMS)) {
             return List.of();
         }
-        return env.members().stream()
-                .collect(Collectors.groupingBy(Member::process, TreeMap::new, Collectors.toList()))
-                .entrySet()
-                .stream()
+        Map<String, List<Member>> byName = new TreeMap<>();
+        for (Member member : env.members()) {
+            byName.computeIfAbsent(member.process(), _ -> new ArrayList<>()).add(member);
+            if (member.alias() instanceof NodeNetwork.Alias alias) {
+                byName.computeIfAbsent(alias.name(), _ -> new ArrayList<>()).add(member);
+            }
+        }
+        return byName.entrySet().stream()
                 .map(process -> of(subnet, env.envId(), process.getKey(), process.getValue()))
                 .toList();
     }
@@ -68,6 +75,12 @@ public record ProcessAddress(String envId, String process, Ipv6Prefix ipv6, Stri
 
     private static Ipv6Prefix within(Ipv6Prefix range, long hash) {
         return range.plus(hash & (1L << 128 - range.length()) - 1);
+    }
+
+    /** Returns the alias that this address stands for, if any. */
+    public Optional<NodeNetwork.Alias> alias() {
+        return Optional.ofNullable(members.getFirst().alias())
+                .filter(alias -> alias.name().equals(process));
     }
 
     /** @param address an IPv6 address, or an IPv4 address in {@link Translation#PREFIX} */

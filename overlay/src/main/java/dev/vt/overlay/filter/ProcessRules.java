@@ -1,10 +1,12 @@
 package dev.vt.overlay.filter;
 
+import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.ProcessAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,6 +67,11 @@ final class ProcessRules {
         List<String> rules = new ArrayList<>();
         for (ProcessAddress process : ProcessAddress.usableBy(input.network(), env.envId())) {
             List<Ipv6Prefix> ready = process.nearest(input.network().regions());
+            Optional<NodeNetwork.Alias> alias = process.alias();
+            if (alias.isPresent()) {
+                ready.stream().findFirst().ifPresent(instance -> redirect(rules, process, alias.get(), instance));
+                continue;
+            }
             balance(
                     rules,
                     "ip6",
@@ -81,6 +88,14 @@ final class ProcessRules {
         // A dropped packet is not tracked, so its retransmission reaches an instance that has become ready meanwhile.
         rules.add("drop");
         return rules;
+    }
+
+    private void redirect(List<String> rules, ProcessAddress process, NodeNetwork.Alias alias, Ipv6Prefix instance) {
+        String match = " tcp dport " + alias.port();
+        rules.add("ip6 daddr " + process.ipv6().address() + match + " dnat ip6 to [" + instance.address() + "]:" + alias.targetPort());
+        input.members()
+                .ipv4(instance)
+                .ifPresent(ipv4 -> rules.add("ip daddr " + process.ipv4() + match + " dnat ip to " + ipv4 + ":" + alias.targetPort()));
     }
 
     private static void balance(List<String> rules, String family, String address, List<String> instances) {

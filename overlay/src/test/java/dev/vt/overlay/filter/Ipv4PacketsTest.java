@@ -213,6 +213,24 @@ class Ipv4PacketsTest {
         assertThat(reached(allowed, 1, targets)).containsExactlyInAnyOrderElementsOf(open);
     }
 
+    @Test
+    void anAliasLeadsToAnotherPortOfItsInstance() throws Exception {
+        probe.listen(hosts.guestCommand("g3"), 91);
+        Member standby = new Member("g3", "standby", ipv6(3), true, List.of(), null, new NodeNetwork.Alias("read", 90, 91));
+        Environment database = new Environment("env_b", "b.app.org", true, true, List.of(standby));
+        ProcessAddress read = ProcessAddress.of(Subnet.parse("fd00::/64"), database).getFirst();
+        List<String> targets = List.of(read.ipv6().address() + "|90", read.ipv4() + "|90");
+        NodeNetwork network = network(
+                List.of(new Allowance("env_a", "env_b", 90), new Allowance("env_a", "env_b", 91)),
+                env("a", null, true, 1),
+                database,
+                env("c", null, true, 2));
+        apply(network);
+
+        assertThat(reached(network, 1, targets)).containsExactlyInAnyOrderElementsOf(targets);
+        assertThat(reached(network, 2, targets)).isEmpty();
+    }
+
     /** Returns an environment in which guest 1 is the process web, and guests 2 and 3 are the process db. */
     private static Environment stack(Set<Integer> ready) {
         List<Member> members = IntStream.rangeClosed(1, 3)

@@ -32,7 +32,7 @@ final class GrantRules {
             attachments.create attachments.delete attachments.get attachments.list attachments.replace
             backups.create backups.get backups.list backups.verify
             certificates.get certificates.list certificates.manage certificates.renew certificates.upload
-            databases.attach databases.delete databases.detach databases.drill databases.get databases.import
+            databases.attach databases.backup databases.delete databases.detach databases.drill databases.get databases.import
             databases.password databases.resize databases.restore databases.upgrade
             deploy_approvals.approve deploy_approvals.create deploy_approvals.get deploy_approvals.list deploy_approvals.override
             deploy_approvals.reject

@@ -1,10 +1,12 @@
 package dev.vt.control.network.overlay;
 
+import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodeNetwork.Allowance;
 import dev.vt.api.node.NodeNetwork.Segment;
 import dev.vt.control.fleet.node.OverlayKey;
 import dev.vt.control.network.egress.Egress;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The input of {@link NetworkPlanner}, from one snapshot of the views.
@@ -95,7 +97,12 @@ record NetworkFacts(
             String address,
             boolean ready,
             List<Integer> ports,
-            String searchLabel) {
+            String searchLabel,
+            NodeNetwork.@Nullable Alias alias) {
+        Placed(String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports, String searchLabel) {
+            this(instanceId, envId, processType, address, ready, ports, searchLabel, null);
+        }
+
         Placed {
             ports = List.copyOf(ports);
         }

@@ -47,11 +47,24 @@ final class NetworkPlanner {
                         peers(node, facts, config),
                         environments(facts, config),
                         routedPorts(facts),
-                        facts.allowances(),
+                        allowances(facts),
                         facts.underlay().stream().distinct().sorted().toList(),
                         ownKey(node),
                         facts.segments(),
                         regions(node, facts.nodes())));
+    }
+
+    /** The filter sees the target port of an alias, so a policy for the alias's port also opens that. */
+    private static List<NodeNetwork.Allowance> allowances(NetworkFacts facts) {
+        List<NodeNetwork.Allowance> all = new ArrayList<>(facts.allowances());
+        for (Placed instance : facts.instances()) {
+            if (instance.alias() instanceof NodeNetwork.Alias alias) {
+                facts.allowances().stream()
+                        .filter(each -> each.toEnvId().equals(instance.envId()) && each.port() == alias.port())
+                        .forEach(each -> all.add(new NodeNetwork.Allowance(each.fromEnvId(), each.toEnvId(), alias.targetPort())));
+            }
+        }
+        return all.stream().distinct().toList();
     }
 
     /** Lists the node's own region first. The agent orders the others by distance. */
@@ -186,7 +199,8 @@ final class NetworkPlanner {
                             instance.ports().stream().distinct().sorted().toList(),
                             instance.searchLabel().equals(labels.get(instance.envId()))
                                     ? null
-                                    : instance.searchLabel()));
+                                    : instance.searchLabel(),
+                            instance.alias()));
         }
         Egress limit = Egress.clusterLimit(config);
         return facts.environments().stream()

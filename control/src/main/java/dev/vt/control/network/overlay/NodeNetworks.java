@@ -37,11 +37,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
 /** Supplies each node's network configuration: reads the facts and runs {@link NetworkPlanner}. Thread-safe. */
 public final class NodeNetworks implements Sources.Networks {
@@ -163,7 +164,7 @@ public final class NodeNetworks implements Sources.Networks {
         List<String> underlay = new ArrayList<>(serverHosts);
         nodes.forEach(node -> underlay.addAll(node.underlay()));
         underlay.addAll(edgeAddresses(handle));
-        Map<String, UnaryOperator<String>> renamed = names.of(handle, envIds);
+        Map<String, Function<String, ProcessNames.Published>> renamed = names.of(handle, envIds);
         return new NetworkFacts(
                 prefix,
                 nodes,
@@ -171,15 +172,7 @@ public final class NodeNetworks implements Sources.Networks {
                         .toList(),
                 Stream.concat(
                                 members.of(handle, envIds).stream()
-                                        .map(each -> new NetworkFacts.Placed(
-                                                each.instanceId(),
-                                                each.envId(),
-                                                renamed.getOrDefault(each.envId(), UnaryOperator.identity())
-                                                        .apply(each.processType()),
-                                                each.address(),
-                                                each.ready(),
-                                                each.ports(),
-                                                each.searchLabel())),
+                                        .map(each -> placed(each, renamed.get(each.envId()))),
                                 vms.stream())
                         .toList(),
                 Stream.concat(targets(handle, envIds).stream(), vmTargets(vmRoutes, machines))
@@ -189,6 +182,22 @@ public final class NodeNetworks implements Sources.Networks {
                 underlay,
                 VmNetworks.segments(
                         handle, nodeId, nodes.stream().collect(Collectors.toMap(Host::nodeId, Host::address))));
+    }
+
+    private static NetworkFacts.Placed placed(
+            EnvMembers.Placed instance, @Nullable Function<String, ProcessNames.Published> rename) {
+        ProcessNames.Published published = rename == null
+                ? new ProcessNames.Published(instance.processType(), null)
+                : rename.apply(instance.processType());
+        return new NetworkFacts.Placed(
+                instance.instanceId(),
+                instance.envId(),
+                published.name(),
+                instance.address(),
+                instance.ready(),
+                instance.ports(),
+                instance.searchLabel(),
+                published.alias());
     }
 
     private static Host host(Node node, List<Vms.Member> machines) {

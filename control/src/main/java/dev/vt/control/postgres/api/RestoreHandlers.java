@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.vt.control.apps.project.Project;
 import dev.vt.control.apps.project.Projects;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.deploy.rollout.Deploys;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
@@ -17,6 +18,8 @@ import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.database.Observation;
 import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.lifecycle.Creation;
@@ -30,9 +33,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The endpoints that restore backups to a new database. Thread-safe. */
+/** The endpoints that take backups, and restore them to a new database. Thread-safe. */
 record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) {
     private static final int MAX_SCRUB_BYTES = 64 << 10;
+    private static final int BACKUP_REQUEST_LEVEL = 6;
 
     /** Without a time, a deploy or {@code current}, it restores the end of the restore window. */
     record Restore(
@@ -163,13 +167,40 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
         });
     }
 
-    RestoreWindow window(Database source) {
+    Reply backUp(Call call) {
+        return views.mutate(call, draft -> {
+            Database database = views.changeable(call, "a backup");
+            refuseTemporary(database);
+            String store = services.archives()
+                    .storeFor(database)
+                    .orElseThrow(() -> DatabaseViews.refusal(
+                            ErrorCode.INVALID_STATE, "the cluster has no backup store", DatabaseOverview.ADD_STORE));
+            if (new Clusters(services.context().state()).require().featureLevel() < BACKUP_REQUEST_LEVEL) {
+                throw DatabaseViews.refusal(
+                        ErrorCode.NOT_SUPPORTED,
+                        "not all servers support base backups on request yet",
+                        "run the same version on every server: vt cluster servers");
+            }
+            draft.resource(database.id());
+            Databases.edit(draft, database)
+                    .update(new DatabaseEvent.BackupsChanged(new Database.Backups(
+                            database.backups() == null ? store : database.backups().store(),
+                            database.baseBackups(),
+                            draft.now())));
+        });
+    }
+
+    private static void refuseTemporary(Database source) {
         if (source.isTemporary()) {
             throw DatabaseViews.refusal(
                     ErrorCode.BACKUP_NOT_USABLE,
                     "database " + source.name() + " belongs to a preview and has no backups",
                     "vt postgres port-forward " + source.name());
         }
+    }
+
+    RestoreWindow window(Database source) {
+        refuseTemporary(source);
         return services.databases()
                 .window(source)
                 .orElseThrow(() -> services.archives().storeFor(source).isEmpty()

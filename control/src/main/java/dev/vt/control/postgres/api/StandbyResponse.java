@@ -29,7 +29,10 @@ record StandbyResponse(
         Long lagBytes,
 
         @Doc("A forced switchover can lose the commits since this time.") @Nullable
-        Instant inSyncUntil) {
+        Instant inSyncUntil,
+
+        @Doc("Whether read URLs lead to it. Otherwise they lead to the primary.") @OmitEmpty
+        boolean servesReads) {
     enum Status {
         PENDING,
         CATCHING_UP,
@@ -62,6 +65,7 @@ record StandbyResponse(
                 node == null ? null : node.name(),
                 node == null ? "" : node.region(),
                 standby.map(Observation.Standby::lagBytes).orElse(null),
-                topology.inSyncUntil());
+                topology.inSyncUntil(),
+                topology.standbyReadable());
     }
 }

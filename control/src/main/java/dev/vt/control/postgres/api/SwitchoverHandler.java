@@ -34,7 +34,7 @@ record SwitchoverHandler(Services services, DatabaseViews views) {
                         "database " + database.name() + " has no standby",
                         "vt postgres standby add " + database.name() + " --wait");
             }
-            if (!state.stage().changesPrimary()) {
+            if (!state.stage().changesPrimary() || (body.force() && state.stage() == Replication.Stage.PROMOTING)) {
                 Databases.changeTopology(
                         draft,
                         database,
@@ -51,13 +51,14 @@ record SwitchoverHandler(Services services, DatabaseViews views) {
     private Replication forced(Database database, boolean force) {
         Instant until = database.topology().inSyncUntil();
         String standby = "the standby of " + database.name();
-        if (until == null) {
+        if (until == null && database.replication().stage() != Replication.Stage.PROMOTING) {
             throw DatabaseViews.refusal(
                     ErrorCode.INVALID_STATE,
                     standby + " has no complete copy of the data yet",
-                    "vt postgres describe " + database.name());
+                    "wait until it is in sync; if the primary is lost, run: vt postgres restore " + database.name()
+                            + " --as NAME");
         }
-        if (!force) {
+        if (until != null && !force) {
             throw DatabaseViews.refusal(
                     ErrorCode.INVALID_STATE,
                     standby + " may lack the commits since " + until.truncatedTo(ChronoUnit.SECONDS),

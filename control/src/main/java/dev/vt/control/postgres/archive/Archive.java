@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.vt.backup.format.BackupFile;
 import dev.vt.backup.format.BackupFormatException;
 import dev.vt.backup.format.DatabaseLayout;
+import dev.vt.backup.format.WalHistory;
 import dev.vt.backup.objectstore.ObjectStore;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseKey;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +18,11 @@ import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The objects of one database in a backup store. Each is compressed and encrypted. Thread-safe; calls block.
@@ -23,10 +30,12 @@ import java.util.List;
  * <pre>
  * postgres/DATABASE/base/BACKUP/PART    a tar archive, split into parts
  * postgres/DATABASE/wal/SEGMENT
+ * postgres/DATABASE/wal/TIMELINE.history
  * </pre>
  */
 public final class Archive implements AutoCloseable {
     private static final int PART_BYTES = 64 << 20;
+    private static final Pattern SEGMENT = Pattern.compile("[0-9A-F]{24}");
 
     private final ObjectStore store;
     private final String root;
@@ -44,6 +53,28 @@ public final class Archive implements AutoCloseable {
 
     public void putSegment(String name, byte[] content) throws IOException {
         put(segment(name), out -> out.write(content));
+    }
+
+    public void putHistory(long timeline, String file) throws IOException {
+        put(segment(WalHistory.fileName(timeline)), out -> out.write(file.getBytes(UTF_8)));
+    }
+
+    public String history(long timeline) throws IOException {
+        return new String(read(segment(WalHistory.fileName(timeline))), UTF_8);
+    }
+
+    /** Returns the names of the stored segments. */
+    public Set<String> segments() throws IOException {
+        return list("wal/").stream()
+                .map(DatabaseLayout::segmentName)
+                .filter(SEGMENT.asMatchPredicate())
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether all its parts exist. */
+    public boolean has(Database.BaseBackup base) throws IOException {
+        Set<String> stored = Set.copyOf(list("base/" + base.id() + "/"));
+        return IntStream.range(0, base.parts()).allMatch(number -> stored.contains(part(base.id(), number)));
     }
 
     /** Stores a stream of at most about {@code maxBytes}, and returns the number of its parts. */
@@ -75,13 +106,17 @@ public final class Archive implements AutoCloseable {
         }
     }
 
-    /** Writes the stored segments in a range, each after a line with its name. PostgreSQL detects a gap. */
-    public void readSegments(String first, String last, OutputStream out) throws IOException {
-        for (String object : list("wal/")) {
-            String name = DatabaseLayout.segmentName(object);
-            if (name.length() == first.length() && name.compareTo(first) >= 0 && name.compareTo(last) <= 0) {
-                out.write((name + "\n").getBytes(UTF_8));
-                get(object, out);
+    /** Writes the stored segments in a range, each after a line with its name and length, and without trailing zeros. PostgreSQL detects a gap. */
+    public void readSegments(WalHistory history, String first, String last, OutputStream out) throws IOException {
+        for (String name : new TreeSet<>(segments())) {
+            if (name.compareTo(first) >= 0 && name.compareTo(last) <= 0 && history.includes(name)) {
+                byte[] content = read(segment(name));
+                int length = content.length;
+                while (length > 1 && content[length - 1] == 0) {
+                    length--;
+                }
+                out.write((name + " " + length + "\n").getBytes(UTF_8));
+                out.write(content, 0, length);
             }
         }
     }
@@ -128,6 +163,12 @@ public final class Archive implements AutoCloseable {
             Files.deleteIfExists(file);
             Files.deleteIfExists(file.resolveSibling(file.getFileName() + ".part"));
         }
+    }
+
+    private byte[] read(String object) throws IOException {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        get(object, content);
+        return content.toByteArray();
     }
 
     private void get(String object, OutputStream out) throws IOException {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param server null if the database could not be queried
  * @param detail why that is so, or what its creation waits for
  * @param archived null until WAL has been stored
- * @param earlier the stored WAL of previous primaries, oldest first
+ * @param earlier the stored WAL of previous primaries, and from before interruptions, oldest first
+ * @param backupLostAt when the store was last found to have lost objects
  */
 public record Observation(
         Instant at,
@@ -24,13 +25,14 @@ public record Observation(
         @Nullable String detail,
         @Nullable Archived archived,
         @OmitEmpty List<Archived> earlier,
+        @Nullable Instant backupLostAt,
         @Nullable String backupError,
         @Nullable Standby standby) {
     /** An older observation says nothing about the present. */
     public static final Duration MAX_AGE = Duration.ofMinutes(3);
 
     public static final Observation NONE =
-            new Observation(Instant.EPOCH, null, null, null, null, List.of(), null, null);
+            new Observation(Instant.EPOCH, null, null, null, null, List.of(), null, null, null);
 
     public Observation {
         earlier = List.copyOf(earlier);
@@ -66,21 +68,50 @@ public record Observation(
      * @param restorePoint follows the last commit
      * @param lastSegment contains the restore point
      * @param until no transaction was committed after {@code lastCommitAt} and before this time
+     * @param continues whether it descends from the previous end, whose base backups it can then use
+     * @param unusable the ids of the base backups from which it cannot be reached, because the store lacks objects
      */
     public record Archived(
-            String restorePoint, String lastSegment, long lastCommitId, Instant lastCommitAt, Instant until) {
+            String restorePoint,
+            String lastSegment,
+            long lastCommitId,
+            Instant lastCommitAt,
+            Instant until,
+            @OmitEmpty boolean continues,
+            @OmitEmpty List<String> unusable) {
+        public Archived {
+            unusable = List.copyOf(unusable);
+        }
+
+        public Archived(String restorePoint, String lastSegment, long lastCommitId, Instant lastCommitAt, Instant until) {
+            this(restorePoint, lastSegment, lastCommitId, lastCommitAt, until, false, List.of());
+        }
+
+        public Archived withBases(boolean inherited, List<String> except) {
+            return new Archived(restorePoint, lastSegment, lastCommitId, lastCommitAt, until, inherited, except);
+        }
+
         public String timeline() {
             return RestoreWindow.timelineOf(lastSegment);
         }
 
         public Archived extendedTo(Instant time) {
-            return new Archived(restorePoint, lastSegment, lastCommitId, lastCommitAt, time);
+            return new Archived(restorePoint, lastSegment, lastCommitId, lastCommitAt, time, continues, unusable);
         }
     }
 
     /** Returns the server if it was seen recently. */
     public Optional<Server> current(Instant now) {
         return Optional.ofNullable(server).filter(_ -> now.isBefore(at.plus(MAX_AGE)));
+    }
+
+    /** Whether a base backup was requested, or the newest one is not in the restore window. */
+    public boolean awaitsBase(Database.@Nullable Backups backups) {
+        return backups != null
+                && (backups.requestedAt() != null
+                        || RestoreWindow.of(backups.bases(), timelines())
+                                .filter(window -> window.spans().getLast().bases().contains(backups.bases().getLast()))
+                                .isEmpty());
     }
 
     public List<Archived> timelines() {

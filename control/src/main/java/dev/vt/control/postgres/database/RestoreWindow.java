@@ -5,13 +5,15 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The times to which a database can be restored, and the backups that each needs. Each primary has its own timeline and base backups, so a change
- * of the primary leaves a gap. Pure.
+ * The times to which a database can be restored, and the backups that each needs. Each primary has its own timeline, which uses the base backups
+ * of its ancestors if the WAL between them is complete. Pure.
  *
  * @param spans oldest first; never empty
  */
@@ -21,13 +23,21 @@ public record RestoreWindow(List<Span> spans) {
     private static final int TIMELINE_DIGITS = 8;
 
     /**
-     * The backups of one timeline.
+     * An end of the stored WAL, and the base backups that lead to it.
      *
      * @param bases oldest first
      */
     public record Span(List<Database.BaseBackup> bases, Observation.Archived archived) {
         public Span {
             bases = List.copyOf(bases);
+        }
+
+        private Span usable() {
+            return new Span(
+                    bases.stream()
+                            .filter(base -> !archived.unusable().contains(base.id()))
+                            .toList(),
+                    archived);
         }
 
         Instant from() {
@@ -61,20 +71,42 @@ public record RestoreWindow(List<Span> spans) {
         spans = List.copyOf(spans);
     }
 
-    /** A base backup counts only once a stored commit follows it, because recovery cannot stop before the backup's end. */
     public static Optional<RestoreWindow> of(List<Database.BaseBackup> all, List<Observation.Archived> timelines) {
-        List<Span> spans = timelines.stream()
-                .map(archived -> new Span(usable(all, archived), archived))
+        List<Span> spans = expected(all, timelines).stream()
+                .map(Span::usable)
                 .filter(span -> !span.bases().isEmpty())
                 .toList();
         return spans.isEmpty() ? Optional.empty() : Optional.of(new RestoreWindow(spans));
     }
 
-    private static List<Database.BaseBackup> usable(List<Database.BaseBackup> all, Observation.Archived archived) {
-        return all.stream()
-                .filter(base -> base.timeline().equals(archived.timeline())
-                        && !base.consistentAt().isAfter(archived.lastCommitAt()))
-                .toList();
+    /**
+     * Returns a span for each end, as if the store lacked nothing. A base backup counts only once a stored commit follows it, because recovery
+     * cannot stop before the backup's end.
+     */
+    public static List<Span> expected(List<Database.BaseBackup> all, List<Observation.Archived> timelines) {
+        List<Span> spans = new ArrayList<>();
+        for (Observation.Archived archived : timelines) {
+            Set<Database.BaseBackup> inherited = archived.continues() && !spans.isEmpty()
+                    ? Set.copyOf(spans.getLast().bases())
+                    : Set.of();
+            spans.add(new Span(
+                    all.stream()
+                            .filter(base -> inherited.contains(base)
+                                    || (base.timeline().equals(archived.timeline())
+                                            && !base.consistentAt().isAfter(archived.lastCommitAt())))
+                            .toList(),
+                    archived));
+        }
+        return spans;
+    }
+
+    /** Whether the newest base backup is known not to lead to the newest WAL. Neither list may be empty. */
+    public static boolean needsBase(List<Database.BaseBackup> all, List<Observation.Archived> timelines) {
+        Database.BaseBackup newest = all.getLast();
+        Span last = expected(all, timelines).getLast();
+        return last.bases().contains(newest)
+                ? last.archived().unusable().contains(newest.id())
+                : newest.timeline().compareTo(last.archived().timeline()) < 0;
     }
 
     public static String timelineOf(String segment) {
@@ -96,8 +128,9 @@ public record RestoreWindow(List<Span> spans) {
         return spans.getLast().archived().until();
     }
 
+    /** Prefers the timeline that was current at that time, which also has the commits that a forced switchover discarded. */
     public Optional<Span> spanAt(Instant time) {
-        return spans.reversed().stream()
+        return spans.stream()
                 .filter(span -> !time.isBefore(span.from())
                         && !time.isAfter(span.archived().until()))
                 .findFirst();
@@ -107,6 +140,7 @@ public record RestoreWindow(List<Span> spans) {
         return IntStream.range(1, spans.size())
                 .mapToObj(i -> new Gap(
                         spans.get(i - 1).archived().until(), spans.get(i).from()))
+                .filter(gap -> gap.since().isBefore(gap.until()))
                 .toList();
     }
 
@@ -117,7 +151,7 @@ public record RestoreWindow(List<Span> spans) {
                         .filter(gap -> time.isAfter(gap.since()) && time.isBefore(gap.until()))
                         .findFirst()
                         .map(gap -> " (except between " + seconds(gap.since()) + " and "
-                                + seconds(gap.until().plusSeconds(1)) + ", when its primary changed)")
+                                + seconds(gap.until().plusSeconds(1)) + ", for which WAL is missing)")
                         .orElse("");
     }
 

@@ -2,6 +2,7 @@ package dev.vt.control.postgres.guest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.vt.backup.format.WalHistory;
 import dev.vt.control.compute.exec.InstanceCommands;
 import dev.vt.control.compute.exec.InstanceCommands.Input;
 import dev.vt.control.compute.instance.Instance;
@@ -11,17 +12,19 @@ import dev.vt.control.postgres.replication.Replication;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the tasks of {@code tasks.sh} in one instance. A task that fails throws {@link CommandFailedException}; any other {@link IOException} means
  * that its result is unknown. Thread-safe; calls block.
  */
 public record PostgresInstance(InstanceCommands commands, Instance instance, BooleanSupplier abandoned) {
-    public static final int SEGMENT_BYTES = 4 << 20;
+    public static final int SEGMENT_BYTES = WalHistory.SEGMENT_BYTES;
 
     /** The time limit of a task whose duration depends on the amount of data. */
     public static final Duration LONG = Duration.ofHours(12);
@@ -30,6 +33,7 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     private static final String TASKS_WITH_SCRUB = PostgresManifest.script("scrub.sh") + TASKS;
     private static final Duration SHORT = Duration.ofMinutes(2);
     private static final Duration ASSIGN = Duration.ofSeconds(10);
+    private static final int WAL_PAGE_BYTES = 8192;
     private static final int MAX_OUTPUT = 16 << 20;
 
     private static final String CLOSE = """
@@ -54,12 +58,20 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     /**
      * Creates the data directory from backups.
      *
-     * @param wal writes each segment after a line with its name
+     * @param wal writes each segment after a line with its name and length
+     * @param histories the history files, by timeline
      * @param target the setting that ends the recovery
      */
-    public void restore(Input baseBackup, Input wal, String target, String scrubSql) throws IOException {
+    public void restore(Input baseBackup, Input wal, String target, long timeline, Map<Long, String> histories, String scrubSql) throws IOException {
         text(LONG, baseBackup, "unpack");
-        text(LONG, wal, "replay", target);
+        for (Map.Entry<Long, String> history : histories.entrySet()) {
+            text(
+                    SHORT,
+                    stdin -> stdin.write(history.getValue().getBytes(UTF_8)),
+                    "put_history",
+                    WalHistory.fileName(history.getKey()));
+        }
+        text(LONG, wal, "replay", target, histories.containsKey(timeline) ? Long.toString(timeline) : "current");
         if (scrubSql.isEmpty()) {
             text(LONG, Input.NONE, "publish");
         } else {
@@ -83,11 +95,13 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     /**
      * Gives this member its role, and reports what it is doing.
      *
-     * @param settings from the primary's report; may be empty
+     * @param primary the primary's last report, if it is recent
      */
-    public Report assign(Replication state, DatabaseKey key, String settings) throws IOException {
-        Map<String, String> variables =
-                Map.of("REPLICATION_PASSWORD", key.password(DatabaseKey.REPLICATOR), "SETTINGS", settings);
+    public Report assign(Replication state, DatabaseKey key, @Nullable Report primary) throws IOException {
+        Map<String, String> variables = Map.of(
+                "REPLICATION_PASSWORD", key.password(DatabaseKey.REPLICATOR),
+                "SETTINGS", primary == null ? "" : primary.settings().orElse(""),
+                "RETAIN_FROM", primary == null ? "" : primary.retainFrom().orElse(""));
         return new Report(read(
                 start(ASSIGN, Input.NONE, variables, "assign", Assignments.format(state, instance.processType()))));
     }
@@ -139,13 +153,24 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
         return new Report(text(SHORT, Input.NONE, "archive"));
     }
 
+    /** Lets PostgreSQL delete WAL that is not stored, until the next call of {@link #archive}. */
+    public void discardWal() throws IOException {
+        text(SHORT, Input.NONE, "discard_wal");
+    }
+
+    /** Returns the history file of a timeline. */
+    public String history(long timeline) throws IOException {
+        return timeline == 1 ? "" : text(SHORT, Input.NONE, "history", WalHistory.fileName(timeline));
+    }
+
+    /** Returns a whole segment. The instance sends only the pages that were written. */
     public byte[] segment(String name) throws IOException {
         try (InputStream out = start(SHORT, Input.NONE, Map.of(), "segment", name)) {
             byte[] content = out.readNBytes(SEGMENT_BYTES + 1);
-            if (content.length != SEGMENT_BYTES) {
+            if (content.length == 0 || content.length % WAL_PAGE_BYTES != 0) {
                 throw new IOException("WAL segment " + name + " has the wrong size");
             }
-            return content;
+            return Arrays.copyOf(content, SEGMENT_BYTES);
         }
     }
 

@@ -31,6 +31,14 @@ public final class PostgresManifest {
         return member.replace("postgres", "data");
     }
 
+    /** Whether the member's {@code member.sh} admits no clients until its promotion is recorded. */
+    public static boolean gatesPromotion(Manifest manifest, String member) {
+        return manifest.effective(Database.ENV)
+                .process(member)
+                .filter(process -> process.vars().containsKey("GATED_PROMOTION"))
+                .isPresent();
+    }
+
     /** The images disagree on the data directory, so none of their defaults is used. */
     private static String member(String name, long memoryBytes, long diskBytes) {
         return String.format(
@@ -44,7 +52,7 @@ public final class PostgresManifest {
             mounts = [{ volume = "%2$s", path = "/var/lib/vt-postgres" }]
             stop = { signal = "INT", grace_seconds = 120 }
             deploy = { startup_timeout_seconds = 1800, progress_timeout_seconds = 3600 }
-            health = { type = "command", command = ["sh", "/opt/vt-postgres/start.sh", "health"], timeout_seconds = 10 }
+            health = { type = "command", command = ["sh", "/opt/vt-postgres/start.sh", "health"], timeout_seconds = 10, failure_threshold = 30 }
 
             [processes.%1$s.vars]
             PGDATA = "/var/lib/vt-postgres/data"
@@ -53,6 +61,7 @@ public final class PostgresManifest {
             MEMORY_MB = "%4$d"
             DISK_MB = "%5$d"
             LEASE_SECONDS = "%6$d"
+            GATED_PROMOTION = "yes"
 
             [[processes.%1$s.files]]
             path = "/opt/vt-postgres/start.sh"

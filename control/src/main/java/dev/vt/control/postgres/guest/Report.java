@@ -74,6 +74,16 @@ public final class Report {
         return values.containsKey("ascii_search");
     }
 
+    /** Whether PostgreSQL deletes WAL without waiting for the store. */
+    public boolean discardsWal() {
+        return values.containsKey("discards_wal");
+    }
+
+    /** Returns the oldest segment that a primary retains for the store, or {@code none}. */
+    Optional<String> retainFrom() {
+        return optional("retain_from", SEGMENT + "|none");
+    }
+
     public MemberReport member() throws IOException {
         List<String> facts = values.getOrDefault("fact", List.of());
         return new MemberReport(

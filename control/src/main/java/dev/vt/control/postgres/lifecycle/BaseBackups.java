@@ -5,20 +5,27 @@ import dev.vt.control.cluster.time.RetentionTime;
 import dev.vt.control.postgres.archive.Archive;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.DatabaseEvent;
+import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.database.Observation;
 import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.guest.PostgresInstance;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 
 /** Takes and expires base backups. Thread-safe, but one database must have only one call at a time. */
 final class BaseBackups {
     private static final int MAX_CONCURRENT = 2;
+
+    /** Limits the load if a store keeps losing backups. */
+    private static final Duration REPLACE_AFTER = Duration.ofMinutes(1);
 
     private final Services services;
     private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
@@ -33,20 +40,17 @@ final class BaseBackups {
         if (store.isEmpty()
                 || backups == null
                 || backups.bases().isEmpty()
+                || backups.requestedAt() != null
                 || !backups.store().equals(store.get())) {
             return store.isPresent();
         }
-        Observation.Archived archived =
-                services.databases().observation(database.id()).archived();
-        boolean newPrimary = archived != null
-                && archived.timeline().compareTo(backups.bases().getLast().timeline()) > 0;
-        return newPrimary
-                || ClockState.isPostdated(backups.bases().getLast().storedAt(), services.now())
-                || !services.now()
-                        .isBefore(backups.bases()
-                                .getLast()
-                                .storedAt()
-                                .plus(services.config().get().postgres().baseBackupEvery()));
+        List<Observation.Archived> timelines =
+                services.databases().observation(database.id()).timelines();
+        Duration interval = !timelines.isEmpty() && RestoreWindow.needsBase(backups.bases(), timelines)
+                ? REPLACE_AFTER
+                : services.config().get().postgres().baseBackupEvery();
+        Instant last = backups.bases().getLast().storedAt();
+        return ClockState.isPostdated(last, services.now()) || !services.now().isBefore(last.plus(interval));
     }
 
     /** Does nothing while too many others are running. */
@@ -69,7 +73,7 @@ final class BaseBackups {
         Optional<String> store = services.archives().storeFor(database);
         Database.Backups backups = database.backups();
         if (store.isPresent() && (backups == null || !backups.store().equals(store.get()))) {
-            record(database, new Database.Backups(store.get(), List.of()));
+            record(database, store.get(), List.of(), null);
         }
         return store.filter(_ -> services.databases().get(database.id()).phase() == Database.Phase.RUNNING);
     }
@@ -90,12 +94,23 @@ final class BaseBackups {
             boolean inUse = !services.databases().restoringFrom(database.id()).isEmpty();
             Instant start = RetentionTime.now(services.context())
                     .minus(services.config().get().postgres().restoreWindow());
-            record(database, new Database.Backups(store, inUse ? bases : RestoreWindow.retained(bases, start)));
+            record(database, store, inUse ? bases : RestoreWindow.retained(bases, start), requestedAt(database));
             archive.retain(services.databases().get(database.id()).baseBackups());
         }
     }
 
-    private void record(Database database, Database.Backups backups) {
-        services.append(database.id(), Database.Phase.RUNNING, new DatabaseEvent.BackupsChanged(backups));
+    private static @Nullable Instant requestedAt(Database database) {
+        return database.backups() == null ? null : database.backups().requestedAt();
+    }
+
+    /** @param fulfilled the request that was open when the backup started. A later one needs another backup */
+    private void record(Database database, String store, List<Database.BaseBackup> bases, @Nullable Instant fulfilled) {
+        services.change(database.id(), (draft, current) -> {
+            if (current.phase() == Database.Phase.RUNNING) {
+                Instant open = Objects.equals(requestedAt(current), fulfilled) ? null : requestedAt(current);
+                Databases.edit(draft, current)
+                        .append(new DatabaseEvent.BackupsChanged(new Database.Backups(store, bases, open)));
+            }
+        });
     }
 }

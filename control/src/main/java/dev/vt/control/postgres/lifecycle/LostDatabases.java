@@ -79,11 +79,10 @@ public record LostDatabases(Services services) implements NodeData {
 
     private static void start(Draft draft, Database database, RestoreWindow window) {
         Edit<DatabaseEvent> edit = Databases.edit(draft, database);
-        // The restored server starts the next timeline, and its WAL must never be applied to a base backup of the lost
-        // one.
+        // A base backup after the end of the window has data that the restored server lacks.
         edit.append(new DatabaseEvent.BackupsChanged(new Database.Backups(
                 Objects.requireNonNull(database.backups()).store(),
-                window.spans().stream().flatMap(span -> span.bases().stream()).toList())));
+                window.spans().stream().flatMap(span -> span.bases().stream()).distinct().toList())));
         if (database.replication().standby() != null) {
             edit.append(new DatabaseEvent.TopologyChanged(
                     database.topology().next(database.replication().withStandby(null), null, draft.now())));

@@ -93,6 +93,13 @@ public final class Members {
         return instances(member).anyMatch(instance -> !instance.releaseId().equals(desired.get()));
     }
 
+    /** The release of a member does not change while it is in sync or being promoted. */
+    boolean isGated(String member) {
+        return desiredRelease(member)
+                .filter(id -> PostgresManifest.gatesPromotion(release(id).manifest(), member))
+                .isPresent();
+    }
+
     private Optional<String> desiredRelease(String member) {
         return services.apps().desired.of(database.envId()).stream()
                 .filter(desired -> desired.processType().equals(member))

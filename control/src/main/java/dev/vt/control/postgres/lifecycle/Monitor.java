@@ -7,26 +7,18 @@ import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.postgres.archive.Archive;
 import dev.vt.control.postgres.database.Database;
 import dev.vt.control.postgres.database.Observation;
-import dev.vt.control.postgres.database.RestoreWindow;
 import dev.vt.control.postgres.guest.PostgresInstance;
 import dev.vt.control.postgres.guest.Report;
 import dev.vt.kernel.ProblemException;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Observes one running database, keeps its roles current, and stores its WAL. Used by one thread at a time. */
 final class Monitor {
-    /** With the poll interval, this bounds the commits that are lost with a node. Each cut costs a whole segment. */
-    private static final Duration CUT_EVERY = Duration.ofSeconds(20);
-
     /** Bounds one pass, so that the observation stays current during a backlog. */
     private static final int MAX_SEGMENTS = 32;
 
@@ -34,22 +26,19 @@ final class Monitor {
 
     private final Services services;
     private final String id;
+    private final StoredWal wal;
     private Observation saved;
-    private Observation.@Nullable Archived archived;
-    private List<Observation.Archived> earlier;
     private Observation.@Nullable Standby standby;
     private @Nullable List<String> roles;
     private @Nullable String closedFor;
     private @Nullable String rolesOn;
     private @Nullable String walError;
-    private Instant nextCut = Instant.MIN;
 
     Monitor(Services services, String id) {
         this.services = services;
         this.id = id;
         this.saved = services.databases().observation(id);
-        this.archived = saved.archived();
-        this.earlier = saved.earlier();
+        this.wal = new StoredWal(services, saved);
     }
 
     /** Sets what the next observation says about the standby. */
@@ -75,15 +64,22 @@ final class Monitor {
         String roleError = syncRoles(database, instance);
         boolean archives =
                 database.backups() != null && services.archives().stores().allowWrites();
+        if (archives && services.archives().storeFor(database).isEmpty()) {
+            wal.suspend(database, instance, status);
+            walError = null;
+            archives = false;
+        }
         List<String> pending = archives ? status.pendingSegments() : List.of();
         int left = pending.size();
         if (archives) {
             try (Archive archive = services.archives().open(database)) {
-                store(archive, instance, pending.subList(0, Math.min(left, MAX_SEGMENTS)));
+                wal.resume(database, instance, status);
+                StoredWal.store(archive, instance, status, pending.subList(0, Math.min(left, MAX_SEGMENTS)));
                 left = Math.max(0, left - MAX_SEGMENTS);
                 if (left == 0) {
-                    advance(database, archive, instance, status, urgent);
+                    wal.advance(database, archive, instance, status, urgent);
                 }
+                wal.verify(database, archive);
                 walError = null;
             } catch (IOException | ProblemException | MasterKeyUnavailableException e) {
                 // A restart of the instance also interrupts the copy. That is not a failed backup, and this call then
@@ -106,9 +102,10 @@ final class Monitor {
                         current ? database.spec().releaseId() : saved.releaseId(),
                         server,
                         roleError,
-                        archived,
-                        earlier,
-                        walError != null ? walError : baseBackupError,
+                        wal.last(),
+                        wal.earlier(),
+                        wal.lostAt(),
+                        walError != null || !archives ? walError : baseBackupError,
                         standby),
                 urgent);
         return left > 0 && walError == null;
@@ -122,8 +119,9 @@ final class Monitor {
                         saved.releaseId(),
                         null,
                         detail,
-                        archived,
-                        earlier,
+                        wal.last(),
+                        wal.earlier(),
+                        wal.lostAt(),
                         saved.backupError(),
                         standby),
                 false);
@@ -152,41 +150,6 @@ final class Monitor {
         }
     }
 
-    private static void store(Archive archive, PostgresInstance instance, List<String> segments) throws IOException {
-        for (String segment : segments) {
-            archive.putSegment(segment, instance.segment(segment));
-            instance.markStored(segment);
-        }
-    }
-
-    /** Moves the end of the restore window. A database without new commits needs no new segment for that. */
-    private void advance(Database database, Archive archive, PostgresInstance instance, Report status, boolean urgent)
-            throws IOException {
-        Observation.Archived last = archived;
-        boolean newBase = !database.baseBackups().isEmpty()
-                && (last == null
-                        || database.baseBackups().getLast().consistentAt().isAfter(last.lastCommitAt()));
-        boolean promoted = last != null && !last.timeline().equals(RestoreWindow.timelineOf(status.lastSegment()));
-        if (last != null && !newBase && !promoted && status.lastCommitId() == last.lastCommitId()) {
-            archived = last.extendedTo(status.time());
-        } else if (newBase || promoted || urgent || !services.now().isBefore(nextCut)) {
-            nextCut = services.now().plus(CUT_EVERY);
-            String restorePoint = services.context().ids().next("vt");
-            Report cut = instance.cut(restorePoint);
-            store(archive, instance, cut.pendingSegments());
-            if (promoted) {
-                Set<String> retained = database.baseBackups().stream()
-                        .map(Database.BaseBackup::timeline)
-                        .collect(Collectors.toSet());
-                earlier = Stream.concat(earlier.stream(), Stream.ofNullable(last))
-                        .filter(wal -> retained.contains(wal.timeline()))
-                        .toList();
-            }
-            archived = new Observation.Archived(
-                    restorePoint, cut.lastSegment(), cut.lastCommitId(), cut.time(), cut.time());
-        }
-    }
-
     private void save(Observation next, boolean urgent) {
         if (urgent
                 || !essentials(next).equals(essentials(saved))
@@ -208,6 +171,7 @@ final class Monitor {
                 observation.standby() == null ? null : observation.standby().problem(),
                 observation.detail(),
                 wal == null ? null : wal.restorePoint(),
+                observation.timelines().stream().map(Observation.Archived::unusable).toList(),
                 observation.backupError());
     }
 }

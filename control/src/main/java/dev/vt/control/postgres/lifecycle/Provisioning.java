@@ -1,5 +1,6 @@
 package dev.vt.control.postgres.lifecycle;
 
+import dev.vt.backup.format.WalHistory;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.compute.exec.CommandFailedException;
 import dev.vt.control.framework.resource.Edit;
@@ -15,13 +16,18 @@ import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** Deploys a new database, and creates or restores its data directory. Thread-safe. */
 record Provisioning(Services services, MajorUpgrade upgrades) {
     /** How long a copy waits for its source to store the WAL up to the requested time. */
     private static final Duration MAX_WAIT_FOR_WAL = Duration.ofMinutes(10);
+
+    private static final int MAX_TAKEN_TIMELINES = 1000;
 
     /**
      * Ends with the database running or failed.
@@ -103,13 +109,33 @@ record Provisioning(Services services, MajorUpgrade upgrades) {
                 .orElseThrow(() -> unrestorable(source.name() + " can be restored " + window.describe(origin.time())));
         Database.BaseBackup base = span.baseFor(origin.time());
         try (Archive archive = services.archives().open(source)) {
+            long timeline = WalHistory.timelineOf(span.archived().lastSegment());
+            Map<Long, String> histories = new TreeMap<>();
+            if (WalHistory.timelineOf(base.firstSegment()) != timeline) {
+                histories.put(timeline, archive.history(timeline));
+            }
+            if (database.isRestoredInPlace()) {
+                takenTimelines(archive, timeline).forEach(taken -> histories.put(taken, ""));
+            }
+            WalHistory history = WalHistory.parse(timeline, histories.getOrDefault(timeline, ""));
             instance.restore(
                     stdin -> archive.readBaseBackup(base, stdin),
                     stdin -> archive.readSegments(
-                            base.firstSegment(), span.archived().lastSegment(), stdin),
+                            history, base.firstSegment(), span.archived().lastSegment(), stdin),
                     span.targetFor(origin.time()),
+                    timeline,
+                    histories,
                     database.isRestoredInPlace() ? "" : services.databases().scrub(database.id()));
         }
+    }
+
+    /** Returns the later timelines, whose WAL a new one must not overwrite. PostgreSQL starts the first that has no history file. */
+    private static LongStream takenTimelines(Archive archive, long restored) throws IOException {
+        long newest = archive.segments().stream()
+                .mapToLong(WalHistory::timelineOf)
+                .max()
+                .orElse(restored);
+        return LongStream.rangeClosed(restored + 1, newest).limit(MAX_TAKEN_TIMELINES);
     }
 
     private static ProblemException unrestorable(String detail) {

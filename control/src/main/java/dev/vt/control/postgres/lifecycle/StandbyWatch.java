@@ -2,10 +2,13 @@ package dev.vt.control.postgres.lifecycle;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.postgres.database.Database;
+import dev.vt.control.postgres.database.DatabaseEvent;
 import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.database.Observation;
+import dev.vt.control.postgres.database.Topology;
 import dev.vt.control.postgres.guest.Report;
 import dev.vt.control.postgres.replication.FailoverPlanner;
 import dev.vt.control.postgres.replication.MemberReport;
@@ -33,7 +36,10 @@ final class StandbyWatch {
     /** Long enough for a reboot, after which the standby needs no new copy. */
     private static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
 
-    private record Answer(MemberReport report, String settings, Instant at) {}
+    private static final Duration SLOW_PROMOTION = Duration.ofMinutes(1);
+    private static final int READABLE_LEVEL = 6;
+
+    private record Answer(MemberReport report, Report output, Instant at) {}
 
     private final Services services;
     private final String id;
@@ -92,23 +98,36 @@ final class StandbyWatch {
                     .assign(
                             state,
                             services.databases().key(id),
-                            recent(state.primary()).map(Answer::settings).orElse(""));
+                            recent(state.primary()).map(Answer::output).orElse(null));
             MemberReport doing = report.member();
-            answers.put(member, new Answer(doing, report.settings().orElse(""), services.now()));
+            answers.put(member, new Answer(doing, report, services.now()));
             boolean cutOff = state.roleOf(member) == Replication.Role.FOLLOW
                     && doing.peerSilentFor().compareTo(Replication.LEASE) > 0;
             problems.compute(
                     member,
                     (_, _) -> cutOff
                             ? "it cannot reach the primary"
-                            : report.error().orElse(null));
+                            : report.error().or(() -> stuckPromotion(database, doing)).orElse(null));
         } catch (IOException e) {
             // An instance that is not ready is reported for its app, if that lasts.
             boolean ready = services.readyInstance(database, member).isPresent();
             problems.compute(member, (_, _) -> ready ? Services.describe(e) : null);
         }
         decide();
-        return state.stage().changesPrimary() ? Duration.ZERO : POLL;
+        if (!state.stage().changesPrimary()) {
+            return POLL;
+        }
+        // Clients are waiting, so the next role is not left to the reconciler's next pass.
+        boolean changed = !services.databases().get(id).replication().equals(state);
+        return changed && !abandoned.getAsBoolean() ? poll(member) : Duration.ZERO;
+    }
+
+    private static Optional<String> stuckPromotion(Database database, MemberReport report) {
+        return report.assignment().stage() == Replication.Stage.PROMOTING
+                        && report.unchangedFor().compareTo(SLOW_PROMOTION) >= 0
+                ? Optional.of("the new primary has not started; if its node is lost, run: vt postgres switchover "
+                        + database.name() + " --force")
+                : Optional.empty();
     }
 
     private Optional<Answer> recent(String member) {
@@ -128,14 +147,33 @@ final class StandbyWatch {
         boolean keep = database.spec().standby() && !isLost(members, standby);
         FailoverPlanner.plan(
                         state, member(database, members, state.primary()), member(database, members, standby), keep)
-                .ifPresent(step -> append(state, step));
+                .ifPresentOrElse(step -> append(state, step), () -> directReads(database, standby));
+    }
+
+    /** The next change of the topology directs reads to the primary again. */
+    private void directReads(Database database, String standby) {
+        Topology topology = database.topology();
+        if (topology.state().stage() == Replication.Stage.IN_SYNC
+                && !topology.standbyReadable()
+                && recent(standby)
+                        .filter(answer -> answer.report().is(MemberReport.Fact.READABLE))
+                        .isPresent()
+                && new Clusters(services.context().state()).require().featureLevel() >= READABLE_LEVEL) {
+            services.change(id, (draft, current) -> {
+                if (current.phase() == Database.Phase.RUNNING && current.topology().equals(topology)) {
+                    Databases.edit(draft, current)
+                            .update(new DatabaseEvent.TopologyChanged(topology.withReadableStandby()));
+                }
+            });
+        }
     }
 
     private FailoverPlanner.Member member(Database database, Members members, String name) {
         return new FailoverPlanner.Member(
                 recent(name).map(Answer::report).orElse(null),
                 members.isOutdated(name),
-                services.readyInstance(database, name).isEmpty());
+                services.readyInstance(database, name).isEmpty(),
+                database.replication().stage() == Replication.Stage.PROMOTING && members.isGated(name));
     }
 
     private boolean isLost(Members members, String standby) {

@@ -19,10 +19,13 @@ public final class FailoverPlanner {
     private static final Duration STANDBY_LOST_AFTER = Duration.ofSeconds(5);
 
     private static final Duration PRIMARY_LOST_AFTER = Duration.ofSeconds(6);
-    /** A restart in place is preferred, because a failover needs a new copy of all data. */
+    /** A restart in place is preferred, because a failover leaves no standby until the old primary is rewound. */
     private static final Duration RESTART_WITHIN = Duration.ofSeconds(20);
 
     private static final Duration ABORT_AFTER = Duration.ofSeconds(20);
+    /** A new primary that answers may still be replaying WAL. */
+    private static final Duration PROMOTE_WITHIN = Duration.ofMinutes(10);
+
     private static final long MAX_LAG_TO_SYNC = 16 << 20;
 
     /**
@@ -31,8 +34,9 @@ public final class FailoverPlanner {
      * @param report null unless it has answered recently
      * @param outdated whether it must restart for a new image or size
      * @param restarting whether its node has reported that its instance is not ready
+     * @param gated whether it admits no clients in the stage {@code promoting}. Members of earlier releases do
      */
-    public record Member(@Nullable MemberReport report, boolean outdated, boolean restarting) {
+    public record Member(@Nullable MemberReport report, boolean outdated, boolean restarting, boolean gated) {
         /** A report about an earlier assignment proves nothing about this one. */
         Optional<MemberReport> at(Replication state) {
             return Optional.ofNullable(report)
@@ -88,8 +92,22 @@ public final class FailoverPlanner {
                         ? planned(state.promoted())
                         : abort().or(this::failOver);
             case FAILING_OVER -> isFenced() ? planned(state.promoted()) : abort();
-            case PROMOTING -> when(is(primary, Fact.SERVING), Stage.CATCHING_UP);
+            case PROMOTING -> when(is(primary, Fact.SERVING), Stage.CATCHING_UP).or(this::revert);
         };
+    }
+
+    /** Returns to the previous primary, which has every acknowledged commit because the new one has admitted no client. */
+    private Optional<Step> revert() {
+        Duration patience = primary.report() == null ? ABORT_AFTER : PROMOTE_WITHIN;
+        return primary.gated() && hasStopped(standby, patience)
+                ? Optional.of(new Step(state.promoted(), "the new primary did not start"))
+                : Optional.empty();
+    }
+
+    private boolean hasStopped(Member member, Duration since) {
+        return holds(
+                member,
+                report -> report.is(Fact.STOPPED) && report.unchangedFor().compareTo(since) >= 0);
     }
 
     private Optional<Step> catchingUp() {
@@ -141,10 +159,7 @@ public final class FailoverPlanner {
 
     /** Returns to the stopped primary if the standby does not take over. */
     private Optional<Step> abort() {
-        return holds(
-                        primary,
-                        report ->
-                                report.is(Fact.STOPPED) && report.unchangedFor().compareTo(ABORT_AFTER) >= 0)
+        return hasStopped(primary, ABORT_AFTER)
                 ? Optional.of(new Step(state.in(Stage.CATCHING_UP), "the standby did not take over"))
                 : Optional.empty();
     }

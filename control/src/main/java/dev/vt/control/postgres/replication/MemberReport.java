@@ -24,6 +24,8 @@ public record MemberReport(
         STOPPED,
         /** It listens on the standby's port. */
         FOLLOWING,
+        /** It is a standby that answers queries. */
+        READABLE,
         /** It is a primary that answers queries. */
         SERVING,
         /** The other member has answered a ping in this epoch. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Which member of a database is its primary, and whether the standby may take over. A member is a process with its own volume.
  *
  * @param revision increases with each change
- * @param epoch increases whenever the standby needs a new copy of the data
+ * @param epoch increases whenever the standby must rewind or copy its data
  * @param standby null exactly in the stage {@code single}
  */
 public record Replication(
@@ -33,7 +33,7 @@ public record Replication(
         SOLO,
         /** Accepts writes while it has a lease. Commits wait for the standby. */
         SYNC,
-        /** Receives WAL and renews the lease. It first replaces data of an earlier epoch. */
+        /** Receives WAL and renews the lease. It first rewinds or replaces data of an earlier epoch. */
         FOLLOW,
         /** Replays the WAL that it has, and renews no lease. */
         CANDIDATE,
@@ -48,7 +48,7 @@ public record Replication(
         IN_SYNC(Role.SYNC, Role.FOLLOW),
         SWITCHING(Role.STOP, Role.FOLLOW),
         FAILING_OVER(Role.STOP, Role.CANDIDATE),
-        /** The previous primary keeps its data until the new one runs. */
+        /** The new primary admits no clients yet, and the previous one keeps its data. */
         PROMOTING(Role.SOLO, Role.STOP);
 
         private final Role primary;
@@ -66,6 +66,11 @@ public record Replication(
 
     public List<String> members() {
         return standby == null ? List.of(primary) : List.of(primary, standby);
+    }
+
+    /** Returns the port on which {@code member.sh} runs the standby. */
+    public int standbyPort() {
+        return 20000 + epoch % 10000;
     }
 
     public Role roleOf(String member) {

@@ -89,7 +89,10 @@ task_unpack() {
   cat >/dev/null
 }
 
-# replay SETTING: reads WAL segments, each after a line with its name, until the recovery target in SETTING.
+# put_history NAME: reads the history file of a timeline.
+task_put_history() { cat >"$staging/pg_wal/$1"; }
+
+# replay SETTING TIMELINE: reads WAL segments, each after a line with its name and length, until the recovery target in SETTING.
 task_replay() {
   mkdir "$volume/spool"
   # The restore_command reads no further ahead than PostgreSQL asks, so the WAL needs no space on the volume.
@@ -98,15 +101,15 @@ spool=${PGDATA%/*}/spool
 case $1 in *.*) exit 1 ;; esac
 until [ -e "$spool/$1" ]; do
   if [ -e "$spool/last" ] && ! expr "x$1" '>' "x$(cat "$spool/last")" >/dev/null; then exit 1; fi
-  read -r name <&3 || exit 1
-  dd of="$spool/$name" bs=1048576 count=4 iflag=fullblock <&3 2>/dev/null || exit 127
+  read -r name bytes <&3 || exit 1
+  dd of="$spool/$name" bs="$bytes" count=1 iflag=fullblock <&3 2>/dev/null && truncate -s 4194304 "$spool/$name" || exit 127
   echo "$name" >"$spool/last"
 done
 mv "$spool/$1" "$2"
 SCRIPT
   touch "$staging/recovery.signal"
   exec 3<&0
-  start_staging -c restore_command="sh $PGHOST/next-segment.sh %f %p" -c "$1" -c recovery_target_timeline=current \
+  start_staging -c restore_command="sh $PGHOST/next-segment.sh %f %p" -c "$1" -c recovery_target_timeline="$2" \
     -c recovery_target_action=promote
   shut_down_staging
   rm -r "$volume/spool"
@@ -128,6 +131,8 @@ task_sql() {
 # Prints one line per fact.
 task_status() {
   pg_isready -q -U postgres || fail "PostgreSQL is starting or stopping"
+  if grep -qs ',promoting,' "$PGHOST/applied"; then fail "the standby is taking over"; fi
+  [ -e "$volume/archiving" ] || echo 'discards_wal true'
   if [ ! -e "$volume/reserve" ]; then
     sql -c CHECKPOINT
     if [ "$(free_kb)" -gt 131072 ]; then create_reserve; fi
@@ -147,7 +152,7 @@ task_status() {
   task_pending
 }
 
-# Lists the finished WAL segments that the backup store does not have. No restore needs the other files that PostgreSQL archives.
+# Lists the finished WAL segments that the backup store does not have. The other files that PostgreSQL archives are skipped.
 task_pending() {
   cd "$PGDATA/pg_wal/archive_status"
   for marker in "$PGHOST"/stored/*; do [ -e "${marker##*/}.ready" ] || rm -f "$marker"; done
@@ -170,8 +175,33 @@ task_cut() {
   task_pending
 }
 
-task_segment() { cat "$PGDATA/pg_wal/$1"; }
+# Prints the pages of a segment that were written. After a switch to the next segment, the others are zero.
+task_segment() {
+  file=$PGDATA/pg_wal/$1 low=1 high=512 page=511
+  while [ $low -lt $high ]; do
+    magic=$(od -An -tx2 -j $((page * 8192)) -N 2 "$file")
+    if [ "${magic##* }" = 0000 ]; then high=$page; else low=$((page + 1)); fi
+    page=$(((low + high) / 2))
+  done
+  head -c $((low * 8192)) "$file"
+  [ -e "$file" ] || fail "WAL segment $1 was recycled"
+}
+task_history() { cat "$PGDATA/pg_wal/$1"; }
 task_stored() { : >"$PGHOST/stored/$1"; }
+
+# release_wal [SEGMENT]: lets PostgreSQL delete the finished segments, or those before this one.
+release_wal() {
+  [ -d "$PGDATA" ] || return 0
+  task_pending | while read -r _ name; do
+    [ $# = 0 ] || expr "x$name" '<' "x$1" >/dev/null || break
+    task_stored "$name"
+  done
+}
+
+task_discard_wal() {
+  [ ! -e "$volume/archiving" ] || rm -f "$volume/archiving"
+  release_wal
+}
 
 # Starts to retain WAL until it is stored, and prints the current time and segment.
 task_archive() {
@@ -180,7 +210,7 @@ task_archive() {
     sync -f "$volume" 2>/dev/null || sync
   fi
   sql -c "SELECT 'time ' || (extract(epoch FROM clock_timestamp()) * 1e6)::bigint" \
-    -c "SELECT 'last_segment ' || pg_walfile_name(pg_current_wal_lsn())"
+    -c "SELECT 'last_segment ' || pg_walfile_name(pg_current_wal_insert_lsn())"
 }
 
 # Ends only when the store has the WAL that makes the backup consistent.
@@ -233,6 +263,14 @@ FIELDS
   printf '%s\n' "assignment $assignment" "unchanged_seconds $((now - since))" "peer_silent_seconds $((now - contact))"
   [ ! -e "$PGHOST/contact.$epoch" ] || echo 'fact contacted'
   [ ! -e "$PGHOST/error" ] || echo "error $(cat "$PGHOST/error")"
+  # The standby retains the WAL that the primary has not stored, so that it can store it after a promotion.
+  case "$role ${RETAIN_FROM-}" in
+    'follow none') task_discard_wal ;;
+    'follow '?*)
+      : >>"$volume/archiving"
+      release_wal "$RETAIN_FROM"
+      ;;
+  esac
   case $port in
     none) echo 'fact stopped' ;;
     "$PGPORT") [ "$role" = candidate ] || report_primary ;;
@@ -242,6 +280,7 @@ FIELDS
 
 report_standby() {
   echo 'fact following'
+  if grep -qs '^ready' "$PGDATA/postmaster.pid"; then echo 'fact readable'; fi
   # What ALTER SYSTEM changes is not in the WAL.
   [ -n "${SETTINGS-}" ] && [ "$SETTINGS" != "$(base64 -w 0 "$PGDATA/postgresql.auto.conf")" ] || return 0
   echo "$SETTINGS" | base64 -d >"$volume/settings.new"
@@ -249,10 +288,12 @@ report_standby() {
   mv "$volume/settings.new" "$PGDATA/postgresql.auto.conf"
 }
 
-# Also maintains the slot that retains WAL for the standby of this epoch.
+# Also maintains the slot that retains WAL for the standby of this epoch, and the permissions that pg_rewind needs.
 report_primary() {
   if grep -qsxF "$assignment" "$PGHOST/synced"; then echo 'fact synced'; fi
   echo "settings $(base64 -w 0 "$PGDATA/postgresql.auto.conf")"
+  archiving=false
+  [ ! -e "$volume/archiving" ] || archiving=true
   sql 2>/dev/null <<SQL || true
 SELECT 'fact serving';
 SELECT 'lag_bytes ' || greatest(0, pg_current_wal_flush_lsn() - flush_lsn) FROM pg_stat_replication
@@ -260,8 +301,17 @@ SELECT 'lag_bytes ' || greatest(0, pg_current_wal_flush_lsn() - flush_lsn) FROM 
 SELECT 'fact slot_lost' FROM pg_replication_slots WHERE slot_name = 'standby_$epoch' AND wal_status = 'lost';
 SELECT CASE WHEN active THEN pg_terminate_backend(active_pid)::text ELSE pg_drop_replication_slot(slot_name)::text END, E'\nfact old_slot'
   FROM pg_replication_slots WHERE slot_name ~ '^standby_[0-9]+$' AND substring(slot_name FROM '[0-9]+')::numeric < $epoch;
-SELECT pg_create_physical_replication_slot('standby_$epoch', true)
-  WHERE '$stage' <> 'single' AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'standby_$epoch');
+SELECT pg_walfile_name(pg_current_wal_flush_lsn()) AS segment,
+  '$stage' <> 'single' AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = 'standby_$epoch') AS needs_slot \\gset
+SELECT 'retain_from ' || CASE WHEN $archiving THEN least(:'segment', min(left(name, 24))) ELSE 'none' END
+  FROM pg_ls_dir('pg_wal/archive_status') name WHERE name LIKE '%.ready' AND length(name) = 30;
+\\if :needs_slot
+SET synchronous_commit = local;
+GRANT pg_checkpoint TO vt_replicator;
+GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text),
+  pg_read_binary_file(text, bigint, bigint, boolean) TO vt_replicator;
+SELECT pg_create_physical_replication_slot('standby_$epoch', true);
+\\endif
 SQL
 }
 

@@ -47,7 +47,24 @@ class RestoreWindowTest {
     }
 
     @Test
-    void aNewPrimaryLeavesAGapUntilItsFirstBaseBackup() {
+    void aTimelineUsesTheBaseBackupsOfItsAncestorsThatTheStoreStillHas() {
+        Observation.Archived old = new Observation.Archived("old", "00000001", 1, at(21), at(25));
+        Observation.Archived promoted = new Observation.Archived("new", "00000003", 2, at(60), at(70));
+        List<Observation.Archived> wal = List.of(old, promoted.withBases(true, List.of()));
+        RestoreWindow window = RestoreWindow.of(BASES, wal).orElseThrow();
+        assertThat(window.gaps()).isEmpty();
+        assertThat(window.spanAt(at(25)).orElseThrow().archived()).isEqualTo(old);
+        // The third may end after the timelines diverged.
+        assertThat(window.spanAt(at(40)).orElseThrow().baseFor(at(40))).isEqualTo(base(20));
+        assertThat(RestoreWindow.needsBase(BASES, wal)).isTrue();
+        assertThat(RestoreWindow.needsBase(BASES.subList(0, 2), wal)).isFalse();
+
+        List<Observation.Archived> damaged = List.of(old.withBases(false, List.of("base_10")));
+        assertThat(RestoreWindow.of(BASES, damaged).orElseThrow().from()).isEqualTo(at(20));
+    }
+
+    @Test
+    void aTimelineWithoutTheWalOfItsAncestorLeavesAGapUntilItsFirstBaseBackup() {
         List<Observation.Archived> wal = List.of(
                 new Observation.Archived("old", "00000001", 1, at(20), at(25)),
                 new Observation.Archived("new", "00000002", 2, at(60), at(70)));

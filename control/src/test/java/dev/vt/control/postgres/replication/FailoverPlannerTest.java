@@ -17,17 +17,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FailoverPlannerTest {
     private static final int SCHEDULES = 1000;
     private static final Replication IN_SYNC = new Replication(5, 2, Stage.IN_SYNC, "a", "b");
-    private static final Member SILENT = new Member(null, false, false);
+    private static final Member SILENT = new Member(null, false, false, true);
 
     private static Member member(Replication state, int peerSilentSeconds, Fact... facts) {
         return new Member(
                 new MemberReport(state, Set.of(facts), Duration.ZERO, Duration.ofSeconds(peerSilentSeconds), 0L),
                 false,
-                false);
+                false,
+                true);
     }
 
     private static Member outdated(Member member) {
-        return new Member(member.report(), true, false);
+        return new Member(member.report(), true, false, true);
     }
 
     private static Replication next(Replication state, Member primary, Member standby) {
@@ -71,7 +72,7 @@ class FailoverPlannerTest {
     void aPrimaryThatTheStandbyReachesOrThatIsRestartingIsLeftAlone() {
         assertThat(next(IN_SYNC, SILENT, member(IN_SYNC, 1, Fact.FOLLOWING))).isEqualTo(IN_SYNC);
         Member alone = member(IN_SYNC, 10, Fact.FOLLOWING);
-        assertThat(next(IN_SYNC, new Member(null, false, true), alone)).isEqualTo(IN_SYNC);
+        assertThat(next(IN_SYNC, new Member(null, false, true, true), alone)).isEqualTo(IN_SYNC);
         assertThat(next(IN_SYNC, SILENT, alone).stage()).isEqualTo(Stage.FAILING_OVER);
     }
 
@@ -81,6 +82,16 @@ class FailoverPlannerTest {
         Member standby = member(IN_SYNC, 0, Fact.FOLLOWING);
         assertThat(next(IN_SYNC, primary, outdated(standby)).stage()).isEqualTo(Stage.CATCHING_UP);
         assertThat(next(IN_SYNC, primary, standby).stage()).isEqualTo(Stage.SWITCHING);
+    }
+
+    @Test
+    void aPromotionIsRevertedOnlyIfTheNewPrimaryCannotHaveCommitted() {
+        Replication promoting = IN_SYNC.promoted();
+        Member stopped = new Member(
+                new MemberReport(promoting, Set.of(Fact.STOPPED), Duration.ofMinutes(1), Duration.ZERO, null), false, false, true);
+        assertThat(next(promoting, SILENT, stopped).primary()).isEqualTo("a");
+        assertThat(next(promoting, member(promoting, 0), stopped)).isEqualTo(promoting);
+        assertThat(next(promoting, new Member(null, false, false, false), stopped)).isEqualTo(promoting);
     }
 
     @Test

@@ -23,7 +23,8 @@ final class SimulatedPair {
         PROMOTES_WITHOUT_WAITING,
         TRUSTS_OLD_REPORTS,
         ACCEPTS_OLD_ASSIGNMENTS,
-        SYNCED_TOO_EARLY
+        SYNCED_TOO_EARLY,
+        ADMITS_WHILE_PROMOTING
     }
 
     private enum Server {
@@ -66,7 +67,7 @@ final class SimulatedPair {
                 messages.remove().delivery().run();
             }
             members.forEach(Member::step);
-            List<Member> writable = members.stream().filter(Member::serves).toList();
+            List<Member> writable = members.stream().filter(Member::admits).toList();
             if (writable.size() > 1) {
                 return Optional.of("two primaries at " + now);
             }
@@ -142,6 +143,7 @@ final class SimulatedPair {
         private int seededEpoch;
         private boolean recovering;
         private boolean synced;
+        private boolean gated;
         private int contact = -1;
         private int since;
         private int downUntil;
@@ -165,6 +167,10 @@ final class SimulatedPair {
             return server == Server.MAIN_PORT && !recovering;
         }
 
+        boolean admits() {
+            return serves() && (!gated || bug == Bug.ADMITS_WHILE_PROMOTING);
+        }
+
         boolean has(BitSet wanted) {
             BitSet missing = (BitSet) wanted.clone();
             missing.andNot(commits);
@@ -183,6 +189,7 @@ final class SimulatedPair {
                 contact = next.epoch() == assignment.epoch() ? contact : -1;
                 assignment = next;
                 synced = false;
+                gated = next.stage() == Stage.PROMOTING || (gated && role() != Role.SOLO && role() != Role.SYNC);
                 since = now;
             }
         }
@@ -252,14 +259,14 @@ final class SimulatedPair {
                 case SERVING -> serves();
                 case CONTACTED -> contact >= 0;
                 case SYNCED -> synced;
-                case SLOT_LOST, OLD_SLOT -> false;
+                case READABLE, SLOT_LOST, OLD_SLOT -> false;
             };
         }
 
         FailoverPlanner.Member known() {
             MemberReport last = reported;
             if (last == null || now - reportedAt > 6) {
-                return new FailoverPlanner.Member(null, false, false);
+                return new FailoverPlanner.Member(null, false, false, true);
             }
             Duration unchanged =
                     bug == Bug.PROMOTES_WITHOUT_WAITING ? FailoverPlanner.FENCED_AFTER : last.unchangedFor();
@@ -271,7 +278,8 @@ final class SimulatedPair {
                             last.peerSilentFor(),
                             last.lagBytes()),
                     false,
-                    false);
+                    false,
+                    true);
         }
     }
 }
