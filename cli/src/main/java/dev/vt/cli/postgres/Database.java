@@ -41,6 +41,7 @@ record Database(
             String restorableUntil,
             List<Gap> gaps,
             long pendingWalBytes,
+            boolean basePending,
             String error) {
         /** Returns the restore window, or an empty string. It is in whole seconds if any lie within it. */
         String window() {

@@ -67,6 +67,7 @@ public final class PostgresCli implements ResourceProvider {
                         "vt postgres restore main --to 10m --as main-restored --wait");
         postgres.add("fork", DataCommands.Fork::new)
                 .example("Copy without personal data", "vt postgres fork main --as staging --scrub scrub.sql --wait");
+        postgres.add("backup", BackupDatabaseCommand::new);
         postgres.add("drill", DataCommands.Drill::new);
         postgres.add("import", DataCommands.Import::new)
                 .example("Copy a database from elsewhere", "vt postgres import main --wait");

@@ -147,6 +147,8 @@ public final class DatabaseFeature implements Feature {
                                 Kind.CREATE,
                                 RestoreHandlers.Restore.class))
                         .audited(),
+                Endpoint.post("databases.backup", ITEM + "/backup", WRITE, restores::backUp)
+                        .withSignature(signature("Take a base backup of a database now", Kind.UPDATE, null)),
                 Endpoint.post("databases.drill", ITEM + "/drill", WRITE, restores::drill)
                         .withSignature(
                                 signature("Test the backups by a restore to a temporary database", Kind.CREATE, null)));

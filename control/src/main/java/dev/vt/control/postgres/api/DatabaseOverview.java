@@ -138,6 +138,17 @@ record DatabaseOverview(Services services, DatabaseViews views) {
                     "it can be restored only until " + until.truncatedTo(ChronoUnit.SECONDS),
                     describe));
         }
+        Instant lostAt = backup.lostAt();
+        if (lostAt != null && now.isBefore(lostAt.plus(ActiveProblem.FAILURE_SHOWN_FOR))) {
+            found.add(ActiveProblem.error(
+                    "database_backup_lost",
+                    subject,
+                    "the backup store has lost backups of " + name,
+                    until == null
+                            ? "it cannot be restored until a new base backup is complete"
+                            : "the restore window has only the times that remain",
+                    describe));
+        }
         Database.Run drill = database.lastDrill();
         if (drill != null && drill.status() == Database.Run.Status.FAILED) {
             found.add(ActiveProblem.error(

@@ -85,11 +85,17 @@ record DatabaseResponse(
             @Doc("The latest such time. Later commits are lost if its node is.") @Nullable
             Instant restorableUntil,
 
-            @Doc("The periods in between that cannot be restored, because the primary changed.") @OmitEmpty
+            @Doc("The periods in between that cannot be restored, because WAL is missing.") @OmitEmpty
             List<RestoreWindow.Gap> gaps,
 
             @Doc("The finished WAL that is not in the store yet.") @Nullable
             Long pendingWalBytes,
+
+            @Doc("Whether a base backup was requested or taken, but cannot be restored yet.") @OmitEmpty
+            boolean basePending,
+
+            @Doc("When the store was found to have lost objects. The restore window excludes them.") @Nullable
+            Instant lostAt,
 
             @Nullable String error) {}
 
@@ -141,6 +147,8 @@ record DatabaseResponse(
                         window.map(RestoreWindow::until).orElse(null),
                         window.map(RestoreWindow::gaps).orElse(List.of()),
                         server.map(Observation.Server::pendingWalBytes).orElse(null),
+                        seen.awaitsBase(database.backups()),
+                        seen.backupLostAt(),
                         seen.backupError()),
                 database.origin(),
                 database.lastImport(),

@@ -131,8 +131,17 @@ public record Database(
         }
     }
 
-    /** @param bases oldest first */
-    public record Backups(String store, List<BaseBackup> bases) {
+    /**
+     * Its base backups.
+     *
+     * @param bases oldest first
+     * @param requestedAt when a user asked for one that is not complete yet
+     */
+    public record Backups(String store, List<BaseBackup> bases, @Nullable Instant requestedAt) {
+        public Backups(String store, List<BaseBackup> bases) {
+            this(store, bases, null);
+        }
+
         public Backups {
             bases = List.copyOf(bases);
         }

@@ -13,6 +13,7 @@ import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.SealedRecords;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.network.overlay.ProcessNames;
 import dev.vt.control.postgres.replication.Replication;
 import dev.vt.eventlog.SideOperation;
 import dev.vt.kernel.Json;
@@ -23,7 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
@@ -58,16 +59,11 @@ public final class Databases extends ResourceQueries<Database> {
     }
 
     /** Gives the primary the name that clients use, whichever member it is. Members find each other by the same names. */
-    public static Map<String, UnaryOperator<String>> processNames(Handle handle, List<String> envIds) {
+    public static Map<String, Function<String, ProcessNames.Published>> processNames(Handle handle, List<String> envIds) {
         return handle.createQuery("SELECT * FROM databases WHERE own_env_id = ANY(:envs)")
                 .bindArray("envs", String.class, envIds)
                 .map((row, _) -> Database.of(row))
-                .collectToMap(
-                        Database::envId,
-                        database ->
-                                member -> member.equals(database.replication().primary())
-                                        ? Database.PRIMARY_NAME
-                                        : member.equals(database.replication().standby()) ? "standby" : "retired");
+                .collectToMap(Database::envId, database -> database.topology()::publish);
     }
 
     /** Also returns a deleted database. */

@@ -44,6 +44,7 @@ cat >"$PGHOST/pg_hba.conf" <<HBA
 local all all trust
 local replication postgres trust
 host replication vt_replicator all scram-sha-256
+host postgres vt_replicator all scram-sha-256
 host all admin samehost scram-sha-256
 host all admin all reject
 host all +app all scram-sha-256

@@ -82,6 +82,7 @@ final class DataActions {
                 ANYONE.does(8, "databases.detach").disturbing(AppActions::allButStore),
                 ADMIN.does(2, "databases.password"),
                 ANYONE.does(1, "databases.drill"),
+                ANYONE.does(1, "databases.backup"),
                 ANYONE.does(1, "databases.import", _ -> Map.of("url", "postgres://app:secret@old.example.com/app")),
                 ANYONE.does(2, "databases.resize", turn -> Map.of("memory_bytes", turn.random.nextInt(256, 260) * MIB))
                         .restarts(Kind.DATABASE, "env_id"),
