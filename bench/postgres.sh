@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# ./dev bench postgres: pgbench on a managed database beside the same image as a plain app, and the memory that a base backup needs.
-# Production mode with containers. Needs root and micromamba.
+# ./dev bench postgres: pgbench on a managed database beside the same image as a plain app, the memory that a base backup needs,
+# and a switchover at two sizes (alone: bench/postgres.sh up pair switchover). Production mode with containers. Needs root and micromamba.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
@@ -8,14 +8,14 @@ source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-bench-postgres}
-hosts_count=2
-nodes=(2)
+hosts_count=3
+nodes=(2 3)
 edges=()
 agent_flags=(--driver container --allow-weak-isolation)
 nodes_begin postgres-bench
 source e2e/postgres/common.sh
 
-all_steps() { printf '%s\n' up plain pgbench backup; }
+all_steps() { printf '%s\n' up plain pgbench backup pair switchover; }
 
 # A new store starts a base backup.
 use_store() {
@@ -25,6 +25,7 @@ use_store() {
 }
 
 step_up() {
+  local nodes=(2)
   build_images postgres17
   cluster_up
   push_images postgres17
@@ -78,6 +79,39 @@ step_backup() {
       echo "$gigabytes GB in $((SECONDS - began)) s, peak memory of $role: $(awk '/VmHWM/ { print int($2 / 1024) }' "/proc/$(cat "$home/$role.pid")/status") MiB"
     done
   done
+}
+
+step_pair() {
+  join_machines
+  expect_exit 0 operator postgres create pair --standby --memory 512Mi --disk 4Gi "${waiting[@]}"
+  # With one row in each page, the table grows with little WAL and CPU time.
+  sql pair 'CREATE TABLE filler (n int, pad char(400)) WITH (fillfactor = 10, autovacuum_enabled = off)'
+}
+
+pair_is() { api "$pair" | jq -e "$1" >/dev/null; }
+
+# Prints the milliseconds from the request until the old primary is a synchronous standby.
+time_switchover() {
+  local target began
+  expect_within 900 pair_is ".standby.status == \"in_sync\" and ((.backup.restorable_until // empty)[:19] + \"Z\" | fromdate) > $EPOCHSECONDS"
+  target=$(api "$pair" | jq -e .standby.node)
+  began=${EPOCHREALTIME/./}
+  request_switchover "$pair"
+  max_pause_tenths=4 expect_within 900 pair_is ".node == $target and .standby.status == \"in_sync\""
+  echo $(((${EPOCHREALTIME/./} - began) / 1000))
+}
+
+step_switchover() {
+  local pair megabytes medians=()
+  pair=$(operator postgres describe pair --json | jq -r '.item | "/v1/orgs/\(.org_id)/databases/\(.id)"')
+  sql pair 'TRUNCATE filler'
+  for megabytes in 200 2000; do
+    sql pair "INSERT INTO filler SELECT n, '' FROM generate_series(pg_relation_size('filler') / 8192 + 1, $megabytes * 128) n"
+    for _ in 1 2 3; do time_switchover; done >"$work/times"
+    medians+=("$(sort -n "$work/times" | sed -n 2p)")
+    echo "switchover at $(sql pair "SELECT pg_size_pretty(pg_database_size('app'))"): $(xargs <"$work/times") ms, load $(cut -d' ' -f1 /proc/loadavg)"
+  done
+  [ "${medians[1]}" -le $((2 * medians[0])) ] || fail "the median grew from ${medians[0]} to ${medians[1]} ms, more than twofold"
 }
 
 run_steps postgres "$@"

@@ -3,6 +3,7 @@
 # client (7). Needs root, a mirror of Debian, micromamba and a built program (./dev build).
 # e2e/postgres-standby.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 # VT_E2E_FAULTS is the number of faults; the default is one of each kind.
+# VT_E2E_MEMBERS=vm runs the members in VMs, for the steps: up hosted_image create hosted_import writer changes restore_changes hosted_clients.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source e2e/lib/lab.sh
@@ -10,9 +11,13 @@ source e2e/lib/browser.sh
 use_lab cluster
 nodes=(4 5 6)
 edges=()
-agent_flags=(--driver container --allow-weak-isolation)
+container_flags=(--driver container --allow-weak-isolation)
+in_vms() { [ "${VT_E2E_MEMBERS:-}" = vm ]; }
+in_vms || agent_flags=("${container_flags[@]}")
 source e2e/postgres/common.sh
 source e2e/postgres/faults.sh
+source e2e/postgres/changes.sh
+source e2e/postgres/hosted.sh
 
 all_steps() { printf '%s\n' up create writer switchover resize console no_alerts faults no_servers restore forced remove; }
 
@@ -33,6 +38,11 @@ inside() {
 }
 ledger() { inside "$(cat "$home/writer")" /tmp/ledger; }
 wrote_after() { tail -n 1 "$(ledger)" 2>/dev/null | awk -v time="$1" '$2 > time { found = 1 } END { exit !found }'; }
+# read_from MEMBER TIME: the app's last query through its read URL was later, and reached the primary or the standby.
+read_from() {
+  tail -n 1 "$(inside "$(cat "$home/writer")" /tmp/reads)" 2>/dev/null |
+    awk -v member="$1" -v time="$2" '$1 == member && $2 > time { found = 1 } END { exit !found }'
+}
 
 # expect_pause SINCE SECONDS: the app writes now, and has paused for no longer since that time.
 expect_pause() {
@@ -53,6 +63,8 @@ expect_commits() {
 }
 
 step_up() {
+  # The app's node always has containers, so it joins only after members in VMs have been placed.
+  if in_vms; then local nodes=(4 5); fi
   build_images postgres17 stock_web
   join_machines
   push_images postgres17 stock_web
@@ -64,24 +76,26 @@ step_up() {
 }
 
 step_create() {
+  local agent_flags=("${container_flags[@]}") nodes=(6) nodes_online=3
   show 0 postgres create main --standby "${small[@]}" "${waiting[@]}"
   operator postgres describe main --json | jq -r '.item | "/v1/orgs/\(.org_id)/databases/\(.id)"' >"$home/database"
   locate
   [ "$primary" != "$standby" ] || fail "both members are on node-$primary"
-  sql main 'CREATE TABLE ledger (n bigint PRIMARY KEY); CREATE TABLE probe (n int)'
   operator postgres connect main --superuser -- -qc "ALTER SYSTEM SET work_mem = '7MB'" </dev/null
   show 0 postgres describe main
   show 0 postgres list
+  if in_vms; then join_machines; fi
 }
 
 # The app runs on the third node.
 step_writer() {
+  sql main 'CREATE TABLE IF NOT EXISTS ledger (n bigint PRIMARY KEY); CREATE TABLE IF NOT EXISTS probe (n int)'
   locate
   echo $((4 + 5 + 6 - primary - standby)) >"$home/writer"
   operator nodes label "node-$(cat "$home/writer")" zone=app >/dev/null
   operator apps create ledger >/dev/null
   operator envs create prod --app ledger >/dev/null
-  show 0 postgres attach main --app ledger "${waiting[@]}"
+  show 0 postgres attach main --app ledger --read-as DATABASE_READ_URL "${waiting[@]}"
   cat >"$home/ledger.toml" <<TOML
 schema_version = "v1"
 [processes.writer]
@@ -103,6 +117,8 @@ step_switchover() {
   expect_pause "$since" 35
   expect_equal "$(sql main 'SHOW work_mem')" 7MB "the setting of ALTER SYSTEM"
   expect_within 120 in_sync
+  echo "$EPOCHREALTIME" >"$home/switched"
+  expect_within 60 read_from standby "$EPOCHREALTIME"
   expect_commits main
 }
 
@@ -128,17 +144,11 @@ step_no_alerts() {
   expect_no_text "$home/alerts" .
 }
 
-# Each primary has its own backups.
+# The base backup of the first primary serves all later ones.
 step_restore() {
-  local gap
-  expect_within 120 restorable_after main "$EPOCHSECONDS"
+  expect_no_gap
   show 0 postgres describe main
-  gap=$(date -d "$(field '.backup.gaps[-1].since')" +%s.%3N)
-  show 5 postgres restore main --to "$(date -u -d "@$((${gap%.*} + 2))" +%FT%TZ)" --as never
-  expect_text "$work/all" 'when its primary changed'
-  show 0 postgres restore main --to "$(field '.backup.gaps[-1].since')" --as before "${waiting[@]}"
-  expect_commits before "$gap"
-  remove before
+  expect_restored "$(cat "$home/switched")"
   local now=$EPOCHREALTIME
   show 0 postgres fork main --as after "${waiting[@]}"
   expect_commits after "$now"
@@ -176,6 +186,7 @@ step_remove() {
   local since=$EPOCHREALTIME
   show 0 postgres standby remove main --yes "${waiting[@]}"
   expect_within 60 prints '^0$' sql main 'SELECT count(*) FROM pg_replication_slots'
+  expect_within 60 read_from primary "$EPOCHREALTIME"
   show 0 postgres standby add main "${waiting[@]}"
   expect_pause "$since" 12
   operator postgres detach main --app ledger --yes >/dev/null

@@ -14,6 +14,11 @@ api_has() {
   org=$(api /v1/orgs | jq -er '.items[] | select(.name == env.VT_ORG).id') &&
     prints '^true$' jq --arg name "$1" "any(.items[] | select(.name == \$name); $2)" <<<"$(api "/v1/orgs/$org/databases")"
 }
+# request_switchover API_PATH: without the client's start-up time.
+request_switchover() {
+  on "$client_host" curl -sSfg --max-time 30 --cacert "$home/ca.pem" -H "@$home/api-header" -H 'content-type: application/json' \
+    -H "idempotency-key: switchover-$RANDOM-$EPOCHSECONDS" -d '{}' "${api_urls%%,*}$1/switchover" >/dev/null
+}
 # restorable_after DATABASE UNIX_TIME
 restorable_after() { has "$1" "(.backup.restorable_until[:19] + \"Z\" | fromdate) > $2"; }
 problem() { grep -q "$1" <<<"$(operator doctor --problems --json)"; }

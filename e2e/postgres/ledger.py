@@ -4,6 +4,7 @@ import contextlib
 import importlib
 import itertools
 import os
+import threading
 import time
 
 # Only the image has this module.
@@ -12,7 +13,23 @@ URL = os.environ["DATABASE_URL"]
 TIMEOUTS = "&connect_timeout=2&keepalives_idle=2&keepalives_interval=1&tcp_user_timeout=5000"
 
 
+def read() -> None:
+    """Appends to /tmp/reads which member the read URL leads to."""
+    with open("/tmp/reads", "a", buffering=1) as reads:
+        while True:
+            url = os.environ["DATABASE_READ_URL"] + TIMEOUTS
+            with contextlib.suppress(psycopg2.Error), contextlib.closing(psycopg2.connect(url)) as connection:
+                connection.autocommit = True
+                cursor = connection.cursor()
+                while True:
+                    cursor.execute("SELECT pg_is_in_recovery(), max(n) FROM ledger")
+                    reads.write(f"{'standby' if cursor.fetchone()[0] else 'primary'} {time.time():.3f}\n")
+                    time.sleep(1)
+            time.sleep(2)
+
+
 def main() -> None:
+    threading.Thread(target=read, daemon=True).start()
     numbers = itertools.count(time.time_ns() // 1000)
     pooled = None
     with open("/tmp/ledger", "a", buffering=1) as ledger:
