@@ -158,9 +158,9 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
         text(SHORT, Input.NONE, "discard_wal");
     }
 
-    /** Returns the history file of a timeline. */
+    /** Returns the history file of a timeline, or an empty string if it has none. */
     public String history(long timeline) throws IOException {
-        return timeline == 1 ? "" : text(SHORT, Input.NONE, "history", WalHistory.fileName(timeline));
+        return text(SHORT, Input.NONE, "history", WalHistory.fileName(timeline));
     }
 
     /** Returns a whole segment. The instance sends only the pages that were written. */

@@ -186,7 +186,7 @@ task_segment() {
   head -c $((low * 8192)) "$file"
   [ -e "$file" ] || fail "WAL segment $1 was recycled"
 }
-task_history() { cat "$PGDATA/pg_wal/$1"; }
+task_history() { [ ! -e "$PGDATA/pg_wal/$1" ] || cat "$PGDATA/pg_wal/$1"; }
 task_stored() { : >"$PGHOST/stored/$1"; }
 
 # release_wal [SEGMENT]: lets PostgreSQL delete the finished segments, or those before this one.
