@@ -154,6 +154,7 @@ paths:
               type: object
               properties:
                 variable: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]{0,127}$", description: The secret that receives the URL. The default is DATABASE_URL. }
+                read_variable: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]{0,127}$", description: "A second secret, whose URL leads to the standby while that is in sync, and otherwise to the primary." }
                 replace: { type: boolean, description: "Whether to overwrite that secret, and detach the database that it names." }
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,6 +55,9 @@ final class ClientCommands {
         @Option(names = "--as", paramLabel = "NAME", description = "Name of the secret (default: DATABASE_URL)")
         private @Nullable String variable;
 
+        @Option(names = "--read-as", paramLabel = "NAME", description = "Also set this secret to a URL that reads from the standby")
+        private @Nullable String readVariable;
+
         @Option(names = "--replace", description = "Overwrite that secret, and detach the database that it names")
         private boolean replace;
 
@@ -64,8 +68,13 @@ final class ClientCommands {
         protected int run(Session session) {
             Database database = Database.findSource(session, nameOrId);
             String envId = envId(session);
-            Map<String, Object> body =
-                    variable == null ? Map.of("replace", replace) : Map.of("replace", replace, "variable", variable);
+            Map<String, Object> body = new TreeMap<>(Map.of("replace", replace));
+            if (variable != null) {
+                body.put("variable", variable);
+            }
+            if (readVariable != null) {
+                body.put("read_variable", readVariable);
+            }
             Doc response = session.change(
                     "PUT",
                     database.path(session) + "/attachments/" + envId,

@@ -181,6 +181,25 @@ class DatabaseApiTest {
     }
 
     @Test
+    void aReadUrlCanBeAddedToAnAttachmentAndIsRemovedWithIt() {
+        Shop shop = Shop.on(server);
+        String main = attachment(shop, create(shop, "main").id());
+        String other = attachment(shop, create(shop, "other").id());
+        ObjectNode reads = Json.object().put("read_variable", "READ_URL");
+        shop.client().put(main, Json.object());
+
+        assertThat(shop.client().put(main, reads).receiptStatus()).isEqualTo("applied");
+        assertThat(shop.client().put(main, reads).receiptStatus()).isEqualTo("unchanged");
+        assertThat(secrets(shop)).containsExactly("DATABASE_URL", "READ_URL");
+        assertThat(shop.client().put(other, reads.put("variable", "OTHER_URL")).code()).isEqualTo("name_taken");
+        assertThat(shop.client().put(other, reads.put("read_variable", "DATABASE_URL").put("replace", true)).code())
+                .isEqualTo("name_taken");
+
+        shop.client().delete(main);
+        assertThat(secrets(shop)).isEmpty();
+    }
+
+    @Test
     void aStandbyNeedsASecondNodeAndASwitchoverAStandby() {
         Shop shop = Shop.on(server);
         TestReply main = create(shop, "main");

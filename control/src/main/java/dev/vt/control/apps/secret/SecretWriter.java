@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -53,13 +54,19 @@ public final class SecretWriter {
 
     /** Sets one variable, or removes it if the value is null. */
     public void set(Draft draft, Env env, String key, @Nullable SecretBytes value) {
+        setAll(draft, env, Collections.singletonMap(key, value));
+    }
+
+    /** Does the same for several variables, in one version. */
+    public void setAll(Draft draft, Env env, Map<String, @Nullable SecretBytes> values) {
+        String cause = values.values().stream().allMatch(Objects::isNull) ? "unset" : "set";
         try (SecretBundle before = current(env.id());
-                SecretBundle after = SecretEdit.patched(before, Collections.singletonMap(key, value))) {
+                SecretBundle after = SecretEdit.patched(before, values)) {
             write(
                     draft,
                     env,
                     after,
-                    fingerprint -> new SecretCommand.Write(value == null ? "unset" : "set", fingerprint, after.keys()));
+                    fingerprint -> new SecretCommand.Write(cause, fingerprint, after.keys()));
         }
     }
 

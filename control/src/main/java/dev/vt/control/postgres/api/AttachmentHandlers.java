@@ -25,7 +25,9 @@ import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.secrets.SecretBundle;
 import dev.vt.manifest.secrets.SecretBytes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,11 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
             @Text(pattern = "^[A-Za-z_][A-Za-z0-9_]{0,127}$")
             @Nullable
             String variable,
+
+            @Doc("A second secret, whose URL leads to the standby while that is in sync, and otherwise to the primary.")
+            @Text(pattern = "^[A-Za-z_][A-Za-z0-9_]{0,127}$")
+            @Nullable
+            String readVariable,
 
             @Doc("Whether to overwrite that secret, and detach the database that it names.") @OmitEmpty
             boolean replace) {}
@@ -63,6 +70,8 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
             }
             Database.Attachment attachment =
                     existing.orElseGet(() -> new Database.Attachment(env.id(), variable, draft.newId("pgrole")));
+            boolean addsReads = body.readVariable() != null
+                    && new ReadUrls(services, views).check(database, attachment, body.readVariable(), body.replace());
             Content content = content(database, attachment);
             if (content == Content.OTHER && !body.replace()) {
                 throw DatabaseViews.refusal(
@@ -71,18 +80,22 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                         "add --replace to overwrite it, or --as NAME to use another one");
             }
             detachOthers(call, draft, database, attachment);
-            boolean opened = add(draft, database, env, attachment);
+            boolean opened = add(draft, database, env, attachment, body.readVariable());
             draft.resource(database.id()).id("env", env.id());
-            if (opened || content != Content.OWN) {
+            if (opened || addsReads || content != Content.OWN) {
                 DatabaseViews.audit(draft, call, database.id());
             }
         });
     }
 
     /** Returns whether the network policy is new. */
-    boolean add(Draft draft, Database database, Env env, Database.Attachment attachment) {
-        try (SecretBytes url = url(database, attachment, views.host(database))) {
-            services.secrets().set(draft, env, attachment.variable(), url);
+    boolean add(Draft draft, Database database, Env env, Database.Attachment attachment, @Nullable String readVariable) {
+        try (SecretBytes url = url(database, attachment, views.host(database));
+                SecretBytes readUrl = new ReadUrls(services, views).url(database, attachment)) {
+            Map<String, SecretBytes> urls = readVariable == null
+                    ? Map.of(attachment.variable(), url)
+                    : Map.of(attachment.variable(), url, readVariable, readUrl);
+            services.secrets().setAll(draft, env, new HashMap<>(urls));
         }
         boolean opened = policies.allow(
                         draft, env, services.apps().envs.require(database.org(), database.envId()), Database.PORT)
@@ -117,8 +130,13 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
             views.authorize(call, database, "detaching");
             Env env = env(call);
             database.clients().of(env.id()).ifPresent(attachment -> {
+                Map<String, @Nullable SecretBytes> removed = new HashMap<>();
+                new ReadUrls(services, views).holders(database, attachment).forEach(name -> removed.put(name, null));
                 if (content(database, attachment).isGenerated()) {
-                    services.secrets().set(draft, env, attachment.variable(), null);
+                    removed.put(attachment.variable(), null);
+                }
+                if (!removed.isEmpty()) {
+                    services.secrets().setAll(draft, env, removed);
                 }
                 remove(draft, database, attachment);
                 DatabaseViews.audit(draft, call, database.id());

@@ -122,7 +122,8 @@ public final class TemporaryForks {
                 draft,
                 services.databases().get(id),
                 env,
-                new Database.Attachment(env.id(), variable, draft.newId("pgrole")));
+                new Database.Attachment(env.id(), variable, draft.newId("pgrole")),
+                null);
     }
 
     /** Returns the names of the secrets that hold its URL. */
