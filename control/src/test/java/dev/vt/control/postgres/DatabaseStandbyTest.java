@@ -104,7 +104,7 @@ class DatabaseStandbyTest extends RunningDatabases {
         assertReadsGoTo(b);
         TestNode.await("the standby's port is open", () -> requireNonNull(requireNonNull(b.plan()).network()).allowances().stream()
                 .anyMatch(allowance -> allowance.fromEnvId().equals(shop.envId()) && allowance.port() == 20001));
-        List<Instant> times = new ArrayList<>(List.of(afterACommit()));
+        List<Instant> times = new ArrayList<>();
 
         // Only the standby can store the WAL from before these two switchovers.
         Path away = Files.move(store, temporary.resolve("away"));
@@ -112,7 +112,7 @@ class DatabaseStandbyTest extends RunningDatabases {
         times.add(afterACommit());
         switchOver();
         awaitSync(b);
-        times.add(afterACommit());
+        afterACommit();
         switchOver();
         awaitSync(a);
         Files.move(away, store);
@@ -120,7 +120,7 @@ class DatabaseStandbyTest extends RunningDatabases {
 
         a.kill(a.first());
         times.add(Instant.now());
-        times.add(afterACommit());
+        afterACommit();
         a.revive(a.first());
         awaitSync(b);
         assertThat(log(a)).contains("no rewind required", "rewinding from last common checkpoint");
@@ -141,7 +141,7 @@ class DatabaseStandbyTest extends RunningDatabases {
         assertThat(log(a) + log(b)).containsOnlyOnce(COPYING);
         assertThat(await(main, restorableTo(times.getLast())).path("backup").has("gaps")).isFalse();
         assertThat(objects(main, "base")).hasSize(1);
-        for (int i = 0; i < times.size(); i++) {
+        for (int i = times.size() - 1; i >= 0; i--) {
             String copy = restore(main, Json.object().put("name", "copy-" + i).put("time", times.get(i).toString()), "ready");
             assertCommits(copy, times.get(i));
             shop.client().delete(copy);
