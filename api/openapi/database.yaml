@@ -189,6 +189,7 @@ paths:
               type: object
               properties:
                 variable: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]{0,127}$", description: The secret that receives the URL. The default is DATABASE_URL. }
+                read_variable: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_]{0,127}$", description: "A second secret, whose URL leads to the standby while that is in sync, and otherwise to the primary." }
                 replace: { type: boolean, description: "Whether to overwrite that secret, and detach the database that it names." }
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
@@ -226,6 +227,12 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
         "201": { $ref: "#/components/responses/DatabaseMutation" }
+  /v1/orgs/{org_id}/databases/{database_id}/backup:
+    post:
+      operationId: databases.backup
+      summary: Take a base backup of a database now
+      responses:
+        "200": { $ref: "#/components/responses/DatabaseMutation" }
   /v1/orgs/{org_id}/databases/{database_id}/drill:
     post:
       operationId: databases.drill
@@ -255,6 +262,7 @@ components:
         region: { type: string }
         lag_bytes: { type: integer, description: The WAL that it has not stored yet. Absent unless it is connected. }
         in_sync_until: { $ref: "#/components/schemas/Time", description: A forced switchover can lose the commits since this time. }
+        serves_reads: { type: boolean, description: Whether read URLs lead to it. Otherwise they lead to the primary. }
       required: [status]
     DatabaseAttachment:
       type: object
@@ -279,8 +287,10 @@ components:
         gaps:
           type: array
           items: { $ref: "#/components/schemas/DatabaseBackupGap" }
-          description: "The periods in between that cannot be restored, because the primary changed."
+          description: "The periods in between that cannot be restored, because WAL is missing."
         pending_wal_bytes: { type: integer, description: The finished WAL that is not in the store yet. }
+        base_pending: { type: boolean, description: "Whether a base backup was requested or taken, but cannot be restored yet." }
+        lost_at: { $ref: "#/components/schemas/Time", description: When the store was found to have lost objects. The restore window excludes them. }
         error: { type: string }
     DatabaseOrigin:
       type: object
