@@ -174,7 +174,17 @@ paths:
               type: object
               properties:
                 url: { type: string, maxLength: 2000, description: "postgres://USER:PASSWORD@HOST:PORT/DATABASE. It is stored encrypted until the import ends." }
-              required: [url]
+                upload: { type: string, pattern: "^[a-z0-9]{1,64}$", description: "Instead of url: the suffix of a dump that an exec session has stored as $PGDATA/../upload-SUFFIX." }
+                schemas:
+                  type: array
+                  maxItems: 50
+                  items: { type: string, minLength: 1, maxLength: 63 }
+                  description: The only schemas to import.
+                exclude_schemas:
+                  type: array
+                  maxItems: 50
+                  items: { type: string, minLength: 1, maxLength: 63 }
+                  description: The schemas to leave out.
       responses:
         "200": { $ref: "#/components/responses/DatabaseMutation" }
   /v1/orgs/{org_id}/databases/{database_id}/attachments/{env_id}:

@@ -171,7 +171,8 @@ class ApplyTest {
 
     private String withDatabase() throws IOException {
         String database = PostgresGoldens.READY.replaceFirst("\\{", "{\"project_id\":\"" + Fixtures.PROJECT + "\",");
-        String path = O + "/databases/" + JsonReader.read(database.getBytes(UTF_8)).str("id");
+        String path =
+                O + "/databases/" + JsonReader.read(database.getBytes(UTF_8)).str("id");
         api.on("GET " + O + "/databases", page(database)).on("GET " + path, database);
         GoldenCases.changed(api, "POST " + path + "/resize", "databases.resize", database);
         return path.replace(O, "");
@@ -181,7 +182,8 @@ class ApplyTest {
     void anExportDeclaresADatabaseInPlaceOfItsSecret() throws IOException {
         withDatabase();
 
-        assertThat(vt("export out --project web --no-images --no-volumes").exit()).isZero();
+        assertThat(vt("export out --project web --no-images --no-volumes").exit())
+                .isZero();
 
         assertThat(Files.readString(home.resolve("out/vt-project.toml")))
                 .contains("[databases.main]", "disk = \"10Gi\"", "DATABASE_URL = \"main\"", "secrets = [\"TOKEN\"]");

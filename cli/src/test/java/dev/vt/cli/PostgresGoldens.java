@@ -56,7 +56,10 @@ final class PostgresGoldens extends GoldenCases {
         String reverted = database("ready", """
                 "settings":{"work_mem":"16MB"},"allow_create_database":true,"settings_error":"jit was reverted: it requires a Boolean value",
                 "upgrade_error":"the upgrade to postgres:17-alpine was reverted","pending_restart":["wal_level"],""");
-        text("postgres-describe-settings", "postgres describe main", api -> api.on("GET " + ALL, page(reverted)).on("GET " + ITEM, reverted));
+        text(
+                "postgres-describe-settings",
+                "postgres describe main",
+                api -> api.on("GET " + ALL, page(reverted)).on("GET " + ITEM, reverted));
         text(
                 "postgres-configure-reverted",
                 "postgres configure main work_mem=16MB jit=maybe timezone= --allow-create-database --wait",
@@ -66,16 +69,28 @@ final class PostgresGoldens extends GoldenCases {
                 "postgres-upgrade-reverted",
                 "postgres upgrade main --image postgres:17-alpine --wait",
                 answering("POST " + ITEM + "/upgrade", "upgrade", reverted));
-        text("postgres-rotate", "postgres rotate main --wait", answering("POST " + ITEM + "/attachments/" + ENV + "/rotate", "rotate", READY));
-        both("postgres-activity", "postgres activity main", one.andThen(api -> api.on("GET " + ITEM + "/activity", """
+        text(
+                "postgres-rotate",
+                "postgres rotate main --wait",
+                answering("POST " + ITEM + "/attachments/" + ENV + "/rotate", "rotate", READY));
+        both(
+                "postgres-activity",
+                "postgres activity main",
+                one.andThen(api -> api.on("GET " + ITEM + "/activity", """
                 {"connections":2,"max_connections":100,"sessions":[
                 {"pid":71,"role":"admin","application":"psql","state":"idle in transaction","seconds":95,"blocked_by":[],"query":"LOCK orders"},
                 {"pid":84,"role":"reader","application":"","state":"active","seconds":12,"blocked_by":[71],"query":"TABLE orders"}],
                 "slowest_queries":[{"query":"TABLE orders","calls":4,"total_ms":900,"mean_ms":225,"max_ms":600}],
                 "largest_tables":[{"name":"public.orders","estimated_rows":5000,"size_bytes":2097152}]}""")));
-        text("postgres-activity-untracked", "postgres activity main", one.andThen(api -> api.on("GET " + ITEM + "/activity", """
+        text(
+                "postgres-activity-untracked",
+                "postgres activity main",
+                one.andThen(api -> api.on("GET " + ITEM + "/activity", """
                 {"connections":0,"max_connections":100,"sessions":[],"largest_tables":[]}""")));
-        text("postgres-apps-list", "apps list", one.andThen(api -> api.on("GET " + O + "/apps", page(app("pg-main"), app("pg-admin")))));
+        text(
+                "postgres-apps-list",
+                "apps list",
+                one.andThen(api -> api.on("GET " + O + "/apps", page(app("pg-main"), app("pg-admin")))));
         text("postgres-create-small", "postgres create main --memory 64Mi");
         text(
                 "postgres-resize",

@@ -18,7 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param apps in the order of the file
  */
 @JsonNaming(SnakeCaseStrategy.class)
-public record ProjectFile(String schemaVersion, @Nullable String imageLayout, Project project, Map<String, Database> databases, Map<String, App> apps) {
+public record ProjectFile(
+        String schemaVersion,
+        @Nullable String imageLayout,
+        Project project,
+        Map<String, Database> databases,
+        Map<String, App> apps) {
     public static final String DEFAULT_NAME = "vt-project.toml";
 
     /** The result of {@link #read}. */

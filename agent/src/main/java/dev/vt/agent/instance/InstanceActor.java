@@ -297,7 +297,10 @@ final class InstanceActor {
 
     private boolean advanceWaiting(InstanceRecord known, Instant now) {
         // A time that is further ahead than any backoff was saved while the system clock was wrong.
-boolean due = known.history().nextAttempt().map(at -> !now.isBefore(at) || at.isAfter(now.plus(RestartPolicy.MAX_DELAY.multipliedBy(2)))).orElse(false);
+        boolean due = known.history()
+                .nextAttempt()
+                .map(at -> !now.isBefore(at) || at.isAfter(now.plus(RestartPolicy.MAX_DELAY.multipliedBy(2))))
+                .orElse(false);
         return (due || !known.wantsToRun()) && advanceUnbooted(known);
     }
 

@@ -118,7 +118,8 @@ class VolumeJobsTest {
         byte[] program = Files.readAllBytes(Path.of(System.getProperty("vt.root"), "guest/build/vt-container"));
         node.bundle = Files.createDirectory(directory.resolve("bundle"));
         Files.setPosixFilePermissions(
-                Files.write(node.bundle.resolve("vt-container"), program), PosixFilePermissions.fromString("rwx------"));
+                Files.write(node.bundle.resolve("vt-container"), program),
+                PosixFilePermissions.fromString("rwx------"));
         Files.writeString(
                 node.bundle.resolve("bundle.json"),
                 "{\"files\": {\"vt-container\": {\"sha256\": \"" + Digests.sha256Hex(program) + "\"}}}");
@@ -146,7 +147,11 @@ class VolumeJobsTest {
     private String upload(byte[] archive) {
         String id = "exec_" + ++cursor;
         server.send(ToNode.newBuilder()
-                .setOpenExec(OpenExec.newBuilder().setExecId(id).setInstanceId(A).setStdin(true).setMaxDurationS(60))
+                .setOpenExec(OpenExec.newBuilder()
+                        .setExecId(id)
+                        .setInstanceId(A)
+                        .setStdin(true)
+                        .setMaxDurationS(60))
                 .build());
         FakeServer.ExecCall call = Await.value("dialled", PATIENCE, () -> Optional.ofNullable(server.execs.get(id)));
         try {

@@ -327,7 +327,12 @@ public record NodeNetwork(
             @Nullable Alias alias) {
         /** Creates a member without an alias. */
         public Member(
-                String instanceId, String process, String address, boolean ready, List<Integer> ports, @Nullable String searchLabel) {
+                String instanceId,
+                String process,
+                String address,
+                boolean ready,
+                List<Integer> ports,
+                @Nullable String searchLabel) {
             this(instanceId, process, address, ready, ports, searchLabel, null);
         }
 

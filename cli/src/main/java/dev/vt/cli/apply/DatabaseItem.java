@@ -53,6 +53,7 @@ public record DatabaseItem(
 
     /** Whether an apply may have stopped between creating and filling it. */
     boolean mayBeUnfilled() {
-        return attachments.isEmpty() && (lastImport == null || !lastImport.status().equals("succeeded"));
+        return attachments.isEmpty()
+                && (lastImport == null || !lastImport.status().equals("succeeded"));
     }
 }

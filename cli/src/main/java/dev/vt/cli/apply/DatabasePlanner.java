@@ -42,7 +42,9 @@ final class DatabasePlanner implements ResourcePlanner {
     public void plan(ProjectState state, ProjectPlan plan) {
         state.databases.forEach((name, database) -> {
             ids.put(name, database.id());
-            if (plan.prunes() && state.isInProject(database) && !state.file.databases().containsKey(name)) {
+            if (plan.prunes()
+                    && state.isInProject(database)
+                    && !state.file.databases().containsKey(name)) {
                 plan.warn("database " + name + " is not in the file; to delete it, run: vt postgres delete " + name);
             }
         });
@@ -112,7 +114,8 @@ final class DatabasePlanner implements ResourcePlanner {
 
     private void configure(ProjectState state, ProjectPlan plan, ProjectFile.Database wanted, DatabaseItem actual) {
         Map<String, String> changed = new TreeMap<>(wanted.settings());
-        changed.entrySet().removeIf(each -> each.getValue().equals(actual.settings().getOrDefault(each.getKey(), "")));
+        changed.entrySet()
+                .removeIf(each -> each.getValue().equals(actual.settings().getOrDefault(each.getKey(), "")));
         List<String> summary = new ArrayList<>();
         changed.forEach((name, value) -> summary.add(name + " " + (value.isEmpty() ? "default" : value)));
         boolean allow = requireNonNullElse(wanted.allowCreateDatabase(), actual.allowCreateDatabase());
@@ -121,7 +124,12 @@ final class DatabasePlanner implements ResourcePlanner {
         }
         if (!summary.isEmpty()) {
             update(plan, actual, summary, () -> {
-                change(state, actual.name(), "PATCH", "/settings", Map.of("settings", changed, "allow_create_database", allow));
+                change(
+                        state,
+                        actual.name(),
+                        "PATCH",
+                        "/settings",
+                        Map.of("settings", changed, "allow_create_database", allow));
                 requireSettings(state, actual.name());
             });
         }
@@ -142,7 +150,8 @@ final class DatabasePlanner implements ResourcePlanner {
                     plan,
                     actual,
                     List.of(standby ? "add a standby" : "remove the standby"),
-                    () -> change(state, actual.name(), standby ? "PUT" : "DELETE", "/standby", standby ? Map.of() : null));
+                    () -> change(
+                            state, actual.name(), standby ? "PUT" : "DELETE", "/standby", standby ? Map.of() : null));
         }
     }
 
@@ -165,8 +174,9 @@ final class DatabasePlanner implements ResourcePlanner {
                     env.reference() + " attaches the database " + name + ", which is neither declared nor in the org",
                     "correct the name, or add [databases." + name + "]");
         }
-        Optional<String> variable =
-                actual == null ? Optional.empty() : state.findEnv(env.reference()).flatMap(actual::variable);
+        Optional<String> variable = actual == null
+                ? Optional.empty()
+                : state.findEnv(env.reference()).flatMap(actual::variable);
         boolean isSet = state.actual(env).secrets().names().contains(secret);
         if (isSet && variable.equals(Optional.of(secret))) {
             return;
@@ -190,7 +200,9 @@ final class DatabasePlanner implements ResourcePlanner {
         }
         String envId = state.findEnv(env.reference()).orElse("");
         state.databases.forEach((name, database) -> {
-            if (database.variable(envId).filter(secret -> !env.databases().containsKey(secret)).isPresent()) {
+            if (database.variable(envId)
+                    .filter(secret -> !env.databases().containsKey(secret))
+                    .isPresent()) {
                 plan.addUndeclared(
                         Phase.CLEANUP,
                         new Step(
@@ -206,7 +218,8 @@ final class DatabasePlanner implements ResourcePlanner {
     }
 
     private void awaitReady(ProjectState state, String name) {
-        ProjectApply.require("the change of database " + name, transfer(state, name).awaitReady(options));
+        ProjectApply.require(
+                "the change of database " + name, transfer(state, name).awaitReady(options));
     }
 
     private DatabaseTransfer transfer(ProjectState state, String name) {

@@ -188,7 +188,8 @@ public final class ProjectApply {
         result.reasons().forEach(reason -> session.out().println("  reason  " + Text.safe(reason)));
         urls.forEach(url -> session.out().println("  url     " + Text.safe(url.text())));
         if (!succeeded) {
-            String next = problem.startsWith("the rollout") ? session.hint("vt status") : "repeat the command to continue";
+            String next =
+                    problem.startsWith("the rollout") ? session.hint("vt status") : "repeat the command to continue";
             session.out().println("  next    " + next);
         } else if (!wait.isRequested()
                 && done.stream().anyMatch(step -> step.change().kind().equals("deploy"))) {

@@ -121,7 +121,8 @@ public final class ProjectReader {
     }
 
     public Image imageOf(String instanceId) {
-        String release = get(path("instances", instanceId), "an instance", ProcessItem.class).releaseId();
+        String release = get(path("instances", instanceId), "an instance", ProcessItem.class)
+                .releaseId();
         return get(path("releases", release), "a release", Image.class);
     }
 

@@ -122,7 +122,8 @@ final class ProjectSource implements AutoCloseable {
 
     private static void checkData(String key, DeclaredEnv env) {
         for (String volume : env.volumeData().keySet()) {
-            if (env.effective().orElseThrow().volumes().stream().noneMatch(each -> each.name().equals(volume))) {
+            if (env.effective().orElseThrow().volumes().stream()
+                    .noneMatch(each -> each.name().equals(volume))) {
                 throw invalid(
                         key + ".volume_data names " + volume + ", which is not a volume of the manifest",
                         "correct the name, or remove it");

@@ -87,7 +87,8 @@ final class ProjectState {
     }
 
     private void readDatabases() {
-        if (!declaredDatabases.isEmpty() || declared.stream().anyMatch(env -> env.settings().databases() != null)) {
+        if (!declaredDatabases.isEmpty()
+                || declared.stream().anyMatch(env -> env.settings().databases() != null)) {
             reader.databases().forEach(database -> databases.put(database.name(), database));
         }
         for (DeclaredDatabase wanted : declaredDatabases) {
@@ -110,7 +111,8 @@ final class ProjectState {
 
     private boolean mayBeEmpty(DatabaseItem database) {
         try {
-            return !database.status().equals("ready") || new DatabaseTransfer(session, database.id(), "vt plan").isEmpty();
+            return !database.status().equals("ready")
+                    || new DatabaseTransfer(session, database.id(), "vt plan").isEmpty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CliException(CliError.interrupted());

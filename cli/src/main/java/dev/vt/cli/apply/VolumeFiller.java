@@ -38,7 +38,8 @@ record VolumeFiller(ProjectState state, FollowOptions options) {
     }
 
     private Volume find(DeclaredEnv env, String name) {
-        String path = ApiClient.path(state.session.target().orgPath() + "/volumes", "env_id", state.id(env.reference()));
+        String path =
+                ApiClient.path(state.session.target().orgPath() + "/volumes", "env_id", state.id(env.reference()));
         return state.session.api().list(path, "listing volumes").stream()
                 .map(item -> item.as(Volume.class))
                 .filter(volume -> volume.manifestName().equals(name))

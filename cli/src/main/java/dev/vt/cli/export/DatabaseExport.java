@@ -62,6 +62,7 @@ record DatabaseExport(
             warnings.accept("database " + database.name() + " is not running, so its image was not copied");
             return Optional.empty();
         }
-        return images.download(new ProjectReader(session).imageOf(database.instanceId()).pinned());
+        return images.download(
+                new ProjectReader(session).imageOf(database.instanceId()).pinned());
     }
 }

@@ -50,8 +50,18 @@ final class ProjectExport {
             @Nullable String reason) {}
 
     private record Volume(
-            String id, String name, String envId, String manifestName, @Nullable Attachment attachment) {
-        record Attachment(String envId, String processType, String mountPath, boolean readOnly, String managedBy, String manifestName) {}
+            String id,
+            String name,
+            String envId,
+            String manifestName,
+            @Nullable Attachment attachment) {
+        record Attachment(
+                String envId,
+                String processType,
+                String mountPath,
+                boolean readOnly,
+                String managedBy,
+                String manifestName) {}
     }
 
     private record SecretValues(Map<String, Value> values) {
@@ -150,7 +160,8 @@ final class ProjectExport {
         List<String> secretNames = reader.secrets(env.id()).names();
         Optional<Map<String, byte[]>> values = source.secrets().filter(found -> !found.isEmpty());
         // An attachment creates its secret, with the address and password of the new database.
-        List<String> ownNames = secretNames.stream().filter(name -> !attached.containsKey(name)).toList();
+        List<String> ownNames =
+                secretNames.stream().filter(name -> !attached.containsKey(name)).toList();
         Map<String, byte[]> ownValues = new TreeMap<>(values.orElse(Map.of()));
         ownValues.keySet().removeAll(attached.keySet());
         warnOfAddresses(source, ownValues);
@@ -218,7 +229,8 @@ final class ProjectExport {
                 warn(
                         source,
                         database.projectId().equals(project.id())
-                                ? "Compose does not run database " + database.name() + "; load its dump elsewhere, and set " + secret
+                                ? "Compose does not run database " + database.name()
+                                        + "; load its dump elsewhere, and set " + secret
                                 : "database " + database.name() + " belongs to another project, and is not exported");
             });
         }

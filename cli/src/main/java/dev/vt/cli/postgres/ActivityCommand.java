@@ -19,7 +19,8 @@ final class ActivityCommand extends DatabaseCommand {
             @Nullable List<Statement> slowestQueries,
             List<Relation> largestTables) {}
 
-    private record Client(int pid, String application, String state, long seconds, List<Integer> blockedBy, String query) {}
+    private record Client(
+            int pid, String application, String state, long seconds, List<Integer> blockedBy, String query) {}
 
     private record Statement(String query, long calls, long totalMs, long meanMs, long maxMs) {}
 
@@ -35,28 +36,36 @@ final class ActivityCommand extends DatabaseCommand {
         }
         Activity activity = item.as(Activity.class);
         Table clients = new Table("PID", "APPLICATION", "STATE", "FOR", "BLOCKED BY", "QUERY");
-        activity.sessions().forEach(each -> clients.row(
-                Integer.toString(each.pid()),
-                each.application(),
-                each.state(),
-                each.seconds() + "s",
-                each.blockedBy().stream().map(String::valueOf).collect(Collectors.joining(",")),
-                each.query()));
+        activity.sessions()
+                .forEach(each -> clients.row(
+                        Integer.toString(each.pid()),
+                        each.application(),
+                        each.state(),
+                        each.seconds() + "s",
+                        each.blockedBy().stream().map(String::valueOf).collect(Collectors.joining(",")),
+                        each.query()));
         print(session, "connections (" + activity.connections() + " of " + activity.maxConnections() + ")", clients);
 
         if (activity.slowestQueries() == null) {
             session.note("the slowest queries are unknown; enable them with: "
-                    + session.hint("vt postgres configure " + database.name() + " shared_preload_libraries=pg_stat_statements"));
+                    + session.hint("vt postgres configure " + database.name()
+                            + " shared_preload_libraries=pg_stat_statements"));
         } else {
             Table queries = new Table("TOTAL", "CALLS", "MEAN", "MAX", "QUERY");
-            activity.slowestQueries().forEach(each -> queries.row(
-                    each.totalMs() + "ms", Long.toString(each.calls()), each.meanMs() + "ms", each.maxMs() + "ms", each.query()));
+            activity.slowestQueries()
+                    .forEach(each -> queries.row(
+                            each.totalMs() + "ms",
+                            Long.toString(each.calls()),
+                            each.meanMs() + "ms",
+                            each.maxMs() + "ms",
+                            each.query()));
             print(session, "slowest queries", queries);
         }
 
         Table tables = new Table("TABLE", "SIZE", "ESTIMATED ROWS");
-        activity.largestTables().forEach(each ->
-                tables.row(each.name(), Text.roundedSize(each.sizeBytes()), Long.toString(each.estimatedRows())));
+        activity.largestTables()
+                .forEach(each -> tables.row(
+                        each.name(), Text.roundedSize(each.sizeBytes()), Long.toString(each.estimatedRows())));
         print(session, "largest tables", tables);
         return 0;
     }

@@ -39,13 +39,13 @@ final class ClientCommands {
 
     private static DatabaseWait forRole(String done, String envId) {
         return new DatabaseWait(done, now -> {
-                        boolean ready = now.attachments().stream()
-                                .anyMatch(each -> each.envId().equals(envId) && each.ready());
-                        return new DatabaseWait.Step(
-                                ready ? Outcome.SUCCEEDED : now.status().equals("failed") ? Outcome.FAILED : null,
-                                now.status(),
-                                now.detail());
-                    });
+            boolean ready =
+                    now.attachments().stream().anyMatch(each -> each.envId().equals(envId) && each.ready());
+            return new DatabaseWait.Step(
+                    ready ? Outcome.SUCCEEDED : now.status().equals("failed") ? Outcome.FAILED : null,
+                    now.status(),
+                    now.detail());
+        });
     }
 
     private static String instance(Database database) {
@@ -66,7 +66,10 @@ final class ClientCommands {
         @Option(names = "--as", paramLabel = "NAME", description = "Name of the secret (default: DATABASE_URL)")
         private @Nullable String variable;
 
-        @Option(names = "--read-as", paramLabel = "NAME", description = "Also set this secret to a URL that reads from the standby")
+        @Option(
+                names = "--read-as",
+                paramLabel = "NAME",
+                description = "Also set this secret to a URL that reads from the standby")
         private @Nullable String readVariable;
 
         @Option(names = "--replace", description = "Overwrite that secret, and detach the database that it names")
@@ -93,7 +96,8 @@ final class ClientCommands {
                     "attaching database " + database.name());
             String attached =
                     "attached database " + database.name() + " as " + requireNonNullElse(variable, "DATABASE_URL");
-            return forRole(attached, envId).finish(session, wait, attached, response, new Receipt.Next("status", "vt status"));
+            return forRole(attached, envId)
+                    .finish(session, wait, attached, response, new Receipt.Next("status", "vt status"));
         }
     }
 
@@ -114,7 +118,13 @@ final class ClientCommands {
                     "rotating a password of database " + database.name());
             String rotated = "rotated the password for database " + database.name();
             return forRole(rotated, envId)
-                    .finish(session, wait, rotated, response, new Receipt.Next("status", "vt status"), database.describe());
+                    .finish(
+                            session,
+                            wait,
+                            rotated,
+                            response,
+                            new Receipt.Next("status", "vt status"),
+                            database.describe());
         }
     }
 

@@ -16,10 +16,15 @@ import picocli.CommandLine.Parameters;
 @Command(name = "configure", description = "Change the settings of a database, and restart it if they need that")
 @SuppressWarnings("NullAway.Init")
 final class ConfigureCommand extends DatabaseCommand {
-    @Parameters(index = "1..*", paramLabel = "NAME=VALUE", description = "PostgreSQL parameter; NAME= restores its default")
+    @Parameters(
+            index = "1..*",
+            paramLabel = "NAME=VALUE",
+            description = "PostgreSQL parameter; NAME= restores its default")
     private List<String> assignments = List.of();
 
-    @Option(names = "--allow-create-database", description = "Let apps create databases, as Django's tests and Prisma's migrations do")
+    @Option(
+            names = "--allow-create-database",
+            description = "Let apps create databases, as Django's tests and Prisma's migrations do")
     private boolean allow;
 
     @Option(names = "--deny-create-database", description = "Stop apps from creating databases")
@@ -44,8 +49,9 @@ final class ConfigureCommand extends DatabaseCommand {
         if (settings.isEmpty() && !allow && !deny) {
             throw usage("nothing to change: specify NAME=VALUE or a flag");
         }
-        Map<String, Object> body =
-                allow || deny ? Map.of("settings", settings, "allow_create_database", allow) : Map.of("settings", settings);
+        Map<String, Object> body = allow || deny
+                ? Map.of("settings", settings, "allow_create_database", allow)
+                : Map.of("settings", settings);
         Database database = database(session);
         String action = "configuring database " + database.name();
         Doc response = session.change("PATCH", database.path(session) + "/settings", body, action);

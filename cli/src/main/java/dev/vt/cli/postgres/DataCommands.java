@@ -205,8 +205,8 @@ final class DataCommands {
                 body.put("schemas", schemas);
                 body.put("exclude_schemas", excludedSchemas);
             }
-            Doc response =
-                    session.change("POST", database.path(session) + "/import", body, "importing into " + database.name());
+            Doc response = session.change(
+                    "POST", database.path(session) + "/import", body, "importing into " + database.name());
             return DatabaseWait.forRun("import", Database::lastImport)
                     .finish(session, wait, "started an import into " + database.name(), response, database.describe());
         }

@@ -107,7 +107,8 @@ public final class DatabaseTransfer {
     /** Waits until the database is ready, no import is running, and the roles of its attachments exist. */
     public Waiter.Result awaitReady(FollowOptions options) {
         return await(options, now -> {
-            DatabaseWait.Step step = DatabaseWait.forStatus(now, "ready").progress().apply(now);
+            DatabaseWait.Step step =
+                    DatabaseWait.forStatus(now, "ready").progress().apply(now);
             boolean busy = isImporting(now) || !now.attachments().stream().allMatch(Database.Attachment::ready);
             return busy && step.outcome() == Outcome.SUCCEEDED
                     ? new DatabaseWait.Step(null, isImporting(now) ? "import running" : "attaching", "")
@@ -117,7 +118,8 @@ public final class DatabaseTransfer {
 
     /** After a success, the reasons name what was left out. */
     public Waiter.Result awaitImport(FollowOptions options) {
-        return await(options, DatabaseWait.forRun("import", Database::lastImport).progress());
+        return await(
+                options, DatabaseWait.forRun("import", Database::lastImport).progress());
     }
 
     private Waiter.Result await(FollowOptions options, Function<Database, DatabaseWait.Step> progress) {

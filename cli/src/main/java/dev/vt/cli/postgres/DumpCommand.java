@@ -33,7 +33,10 @@ final class DumpCommand extends DatabaseCommand {
         if (piped && (globals.isJson() || session.shell().terminals().out())) {
             throw usage("a dump to stdout needs a pipe or a redirection, and no --json");
         }
-        if (!piped && (file.startsWith("-") || Files.exists(path) || !Files.isDirectory(requireNonNull(path.getParent())))) {
+        if (!piped
+                && (file.startsWith("-")
+                        || Files.exists(path)
+                        || !Files.isDirectory(requireNonNull(path.getParent())))) {
             throw usage(file + " must be a new file in an existing directory");
         }
         if (arguments.stream().anyMatch(argument -> argument.matches("-f.*|--file(=.*)?"))) {

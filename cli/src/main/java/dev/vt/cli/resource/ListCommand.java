@@ -81,8 +81,10 @@ public class ListCommand extends VtCommand {
                     .toList();
             Table table =
                     new Table(columns.stream().map(ResourceType.Column::heading).toList());
-            tableRows(session, items).forEach(item -> table.row(
-                    columns.stream().map(column -> column.cell().apply(item)).toList()));
+            tableRows(session, items)
+                    .forEach(item -> table.row(columns.stream()
+                            .map(column -> column.cell().apply(item))
+                            .toList()));
             table.print(session);
         });
         return 0;

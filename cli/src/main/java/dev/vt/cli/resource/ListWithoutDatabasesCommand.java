@@ -26,7 +26,8 @@ public final class ListWithoutDatabasesCommand extends ListCommand {
 
     @Override
     protected List<Doc> tableRows(Session session, List<Doc> items) {
-        if (globals.app != null || items.stream().noneMatch(item -> item.as(Part.class).name().startsWith("pg-"))) {
+        if (globals.app != null
+                || items.stream().noneMatch(item -> item.as(Part.class).name().startsWith("pg-"))) {
             return items;
         }
         List<Doc> databases;
@@ -40,12 +41,14 @@ public final class ListWithoutDatabasesCommand extends ListCommand {
         List<String> omitted = new ArrayList<>();
         for (Doc each : databases) {
             Database database = each.as(Database.class);
-            if (rows.removeIf(item -> item.as(Part.class).name().matches(Pattern.quote(database.serverApp()) + suffix))) {
+            if (rows.removeIf(
+                    item -> item.as(Part.class).name().matches(Pattern.quote(database.serverApp()) + suffix))) {
                 omitted.add(database.name());
             }
         }
         if (!omitted.isEmpty()) {
-            session.note(Text.safe("databases: " + String.join(", ", omitted) + "; see: " + session.hint("vt postgres list")));
+            session.note(Text.safe(
+                    "databases: " + String.join(", ", omitted) + "; see: " + session.hint("vt postgres list")));
         }
         return rows;
     }

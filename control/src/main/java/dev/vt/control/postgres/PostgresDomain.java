@@ -29,7 +29,11 @@ import java.util.function.Function;
 
 /** Wires the postgres domain. */
 public record PostgresDomain(
-        List<Feature> features, TemporaryForks forks, ProjectDatabases contents, LostDatabases lost, DatabaseBackupStatus backups) {
+        List<Feature> features,
+        TemporaryForks forks,
+        ProjectDatabases contents,
+        LostDatabases lost,
+        DatabaseBackupStatus backups) {
     /** Returns the roles and passwords with which an environment, given by its id, connects to its databases. */
     public static Function<String, List<String>> logins(ClusterDomain cluster) {
         return new Databases(cluster.context.state(), cluster.keys, cluster.context.random())::loginsOf;
@@ -69,6 +73,10 @@ public record PostgresDomain(
         List<Feature> features = List.of(
                 new DatabaseFeature(services, new NetworkPolicies(context.state()), new Deploys(context.state())));
         return new PostgresDomain(
-                features, new TemporaryForks(services), new DatabaseContents(services), new LostDatabases(services), new DatabaseBackupStatus(services));
+                features,
+                new TemporaryForks(services),
+                new DatabaseContents(services),
+                new LostDatabases(services),
+                new DatabaseBackupStatus(services));
     }
 }

@@ -236,7 +236,10 @@ final class Domains {
         all.addAll(fleet.features(
                 transport::isConnected, workloads, continuousBackup, new SingleNodeWorkloads(cluster.store)));
         all.addAll(apps.features(
-                storage.volumes::processesWithVolumes, compute.instances::useSecrets, PostgresDomain.logins(cluster), compute.usage.loads()));
+                storage.volumes::processesWithVolumes,
+                compute.instances::useSecrets,
+                PostgresDomain.logins(cluster),
+                compute.usage.loads()));
         all.add(storage.orphans);
         all.addAll(pausedDuringRecovery(compute.features()));
         all.addAll(pausedDuringRecovery(storage.features()));
@@ -244,12 +247,20 @@ final class Domains {
         DatabaseRegions databases = PostgresDomain.regions(cluster, storage);
         DeployFeature deploys = DeployDomain.deploys(cluster, apps, compute, storage, network, databases::attachedTo);
         all.addAll(pausedDuringRecovery(DeployDomain.features(cluster, apps, deploys, Databases::releaseIds)));
-        PostgresDomain postgres = PostgresDomain.of(cluster, apps, compute, storage, deploys, PreviewsDomain.databaseReferences(cluster), options.dataDir());
+        PostgresDomain postgres = PostgresDomain.of(
+                cluster,
+                apps,
+                compute,
+                storage,
+                deploys,
+                PreviewsDomain.databaseReferences(cluster),
+                options.dataDir());
         all.addAll(pausedDuringRecovery(postgres.features()));
         all.addAll(pausedDuringRecovery(
                 PreviewsDomain.features(cluster, apps, network.routes, storage.volumes, deploys, postgres.forks())));
         all.addAll(sites.features());
-        all.add(new BackupPolicyFeature(cluster.context.mutations(), backups, iam.directory, postgres.backups()::replaceVolumes));
+        all.add(new BackupPolicyFeature(
+                cluster.context.mutations(), backups, iam.directory, postgres.backups()::replaceVolumes));
         all.addAll(pausedDuringRecovery(
                 List.of(compute.placement, new DeployProgressFeature(cluster.context, compute.placement))));
         all.add(new DeletionFeature(

@@ -30,25 +30,30 @@ import org.junit.jupiter.api.Test;
 @Tag("roles")
 class DatabaseAdministrationTest extends RunningPostgres17 {
     private JsonNode configure(String path, String body) {
-        assertThat(shop.client().patch(path + "/settings", Json.parse(body)).code()).isEmpty();
+        assertThat(shop.client().patch(path + "/settings", Json.parse(body)).code())
+                .isEmpty();
         return await(path, database -> database.path("status").asText().equals("ready"));
     }
 
     private URI url() {
         Services services = server.control().feature(DatabaseFeature.class).services();
         try (SecretBundle secrets = services.apps().secretDelivery.bundle(shop.envId())) {
-            return URI.create(new String(requireNonNull(secrets.values().get("DATABASE_URL")).reveal(), UTF_8));
+            return URI.create(new String(
+                    requireNonNull(secrets.values().get("DATABASE_URL")).reveal(), UTF_8));
         }
     }
 
     private Connection connect(String path, String login, String database) throws IOException, SQLException {
         String[] parts = login.split(":", 2);
-        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port(path) + "/" + database, parts[0], parts[1]);
+        return DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + port(path) + "/" + database, parts[0], parts[1]);
     }
 
     private static String query(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            return statement.execute(sql) && statement.getResultSet().next() ? statement.getResultSet().getString(1) : "";
+            return statement.execute(sql) && statement.getResultSet().next()
+                    ? statement.getResultSet().getString(1)
+                    : "";
         }
     }
 
@@ -59,7 +64,12 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
     }
 
     private String attach(String path) {
-        assertThat(shop.client().put(path + "/attachments/" + shop.envId(), Json.object().put("replace", true)).code()).isEmpty();
+        assertThat(shop.client()
+                        .put(
+                                path + "/attachments/" + shop.envId(),
+                                Json.object().put("replace", true))
+                        .code())
+                .isEmpty();
         await(path, database -> database.at("/attachments/0/ready").asBoolean());
         return url().getUserInfo();
     }
@@ -78,9 +88,12 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
                 CREATE TABLE words (word text COLLATE german PRIMARY KEY);
                 ALTER ROLE app CREATEDB;
                 """);
-        JsonNode adopted = await(main, database -> database.path("allow_create_database").asBoolean() && database.has("settings_error"));
-        assertThat(adopted.path("settings")).isEqualTo(Json.object().put("work_mem", "9MB").put("log_line_prefix", "it's \\ %p "));
-        assertThat(adopted.path("settings_error").asText()).contains("shared_preload_libraries was reverted", "pg_stat_statement");
+        JsonNode adopted = await(
+                main, database -> database.path("allow_create_database").asBoolean() && database.has("settings_error"));
+        assertThat(adopted.path("settings"))
+                .isEqualTo(Json.object().put("work_mem", "9MB").put("log_line_prefix", "it's \\ %p "));
+        assertThat(adopted.path("settings_error").asText())
+                .contains("shared_preload_libraries was reverted", "pg_stat_statement");
         assertThat(server.everyColumn()).doesNotContain("confidential");
         assertThat(server.operator().get("/v1/problems").toString())
                 .contains("database_setting_reverted", "ALTER COLLATION public.german REFRESH VERSION")
@@ -89,8 +102,10 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
 
         JsonNode partly = configure(main, """
                 {"settings": {"work_mem": "lots", "shared_buffers": "8GB", "random_page_cost": "1.5"}}""");
-        assertThat(partly.path("settings_error").asText()).contains("work_mem was reverted", "lots", "MiB of shared memory");
-        String shown = "SELECT current_setting('work_mem') || current_setting('random_page_cost') || current_setting('log_line_prefix')";
+        assertThat(partly.path("settings_error").asText())
+                .contains("work_mem was reverted", "lots", "MiB of shared memory");
+        String shown =
+                "SELECT current_setting('work_mem') || current_setting('random_page_cost') || current_setting('log_line_prefix')";
         assertThat(sql(main, shown)).isEqualTo("9MB1.5it's \\ %p ");
         configure(main, "{\"settings\": {\"log_line_prefix\": \"\"}}");
         assertThat(sql(main, "SHOW shop.token")).isEqualTo("confidential");
@@ -104,7 +119,8 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
         String before = instance(main);
         shop.client().patch(main + "/settings", Json.parse("{\"settings\": {\"max_connections\": \"120\"}}"));
         await(main, database -> !database.path("instance_id").asText(before).equals(before));
-        assertThat(sql(restore(main, Json.object().put("name", "larger"), "ready"), "SHOW max_connections")).isEqualTo("120");
+        assertThat(sql(restore(main, Json.object().put("name", "larger"), "ready"), "SHOW max_connections"))
+                .isEqualTo("120");
     }
 
     @Test
@@ -117,12 +133,17 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
 
         // The rule of release 6be5845c.
         Path rules = node.home(instance(main)).resolve("run/pg_hba.conf");
-        Files.writeString(rules, Files.readString(rules).replace("host all postgres all reject\nhost all all", "host all +app"));
-        node.asSuperuser(instance(main), "SELECT pg_reload_conf(); CREATE ROLE reader LOGIN PASSWORD 'made-up' IN ROLE pg_read_all_data");
-        assertThatThrownBy(() -> as("reader:made-up", main, "TABLE items")).hasMessageContaining("no pg_hba.conf entry");
+        Files.writeString(
+                rules, Files.readString(rules).replace("host all postgres all reject\nhost all all", "host all +app"));
+        node.asSuperuser(
+                instance(main),
+                "SELECT pg_reload_conf(); CREATE ROLE reader LOGIN PASSWORD 'made-up' IN ROLE pg_read_all_data");
+        assertThatThrownBy(() -> as("reader:made-up", main, "TABLE items"))
+                .hasMessageContaining("no pg_hba.conf entry");
         configure(main, "{\"allow_create_database\": true}");
         assertThat(as("reader:made-up", main, "TABLE items")).isEqualTo("[1,2]");
-        assertThatThrownBy(() -> as("reader:made-up", main, "DELETE FROM items")).hasMessageContaining("permission denied");
+        assertThatThrownBy(() -> as("reader:made-up", main, "DELETE FROM items"))
+                .hasMessageContaining("permission denied");
         as(app, main, "CREATE DATABASE test_app");
         try (Connection test = connect(main, app, "test_app")) {
             query(test, "CREATE EXTENSION vector; CREATE TABLE items (v vector)");
@@ -135,18 +156,23 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
             query(holder, "BEGIN; LOCK items");
             FutureTask<String> waiter = new FutureTask<>(() -> as(app, main, "TABLE items"));
             Thread.ofVirtual().start(waiter);
-            JsonNode activity = await(main + "/activity", found -> found.at("/sessions/1/blocked_by/0").asText().equals(pid));
+            JsonNode activity = await(
+                    main + "/activity",
+                    found -> found.at("/sessions/1/blocked_by/0").asText().equals(pid));
             assertThat(activity.at("/sessions/0/state").asText()).isEqualTo("idle in transaction");
             assertThat(activity.at("/largest_tables/0/name").asText()).isEqualTo("public.items");
-            assertThat(activity.path("slowest_queries").findValuesAsText("query")).contains("SELECT pg_sleep($1)");
+            assertThat(activity.path("slowest_queries").findValuesAsText("query"))
+                    .contains("SELECT pg_sleep($1)");
             assertThat(activity.toString()).doesNotContain("PASSWORD");
-            assertThat(as(app, main, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE query = 'TABLE items'")).isEqualTo("t");
+            assertThat(as(app, main, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE query = 'TABLE items'"))
+                    .isEqualTo("t");
             assertThatThrownBy(() -> waiter.get(30, TimeUnit.SECONDS)).hasMessageContaining("canceling statement");
         }
         as(app, main, "ALTER ROLE CURRENT_USER SET statement_timeout = '5s'");
         assertThat(as(app, main, "SHOW statement_timeout")).isEqualTo("5s");
         assertThat(get("/v1/backup-status").path("items")).singleElement().satisfies(row -> {
-            assertThat(row.path("kind").asText() + " " + row.path("name").asText()).isEqualTo("database main");
+            assertThat(row.path("kind").asText() + " " + row.path("name").asText())
+                    .isEqualTo("database main");
             assertThat(row.hasNonNull("last_backup")).isTrue();
         });
     }
@@ -157,7 +183,8 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
         String first = attach(main);
         as(first, main, "CREATE TABLE ledger AS SELECT 'a' AS note");
         ObjectNode change = Json.object();
-        change.putObject("set").putObject("DATABASE_URL")
+        change.putObject("set")
+                .putObject("DATABASE_URL")
                 .put("base64", Base64.getEncoder().encodeToString((url() + "&pool=5").getBytes(UTF_8)));
         shop.client().patch(shop.env() + "/secrets", change);
         // This process does not receive the secret, so its instance remains as if a rollout were stuck.
@@ -170,22 +197,39 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
                 """);
         await(shop.env() + "/instances", list -> !list.path("items").isEmpty());
 
-        assertThat(shop.client().send("POST", main + "/attachments/" + shop.envId() + "/rotate", null).code()).isEmpty();
+        assertThat(shop.client()
+                        .send("POST", main + "/attachments/" + shop.envId() + "/rotate", null)
+                        .code())
+                .isEmpty();
         await(main, database -> database.at("/attachments/0/ready").asBoolean());
         assertThat(url().getUserInfo()).isNotEqualTo(first);
         assertThat(url().getQuery()).endsWith("&pool=5");
-        assertThat(as(first, main, "TABLE ledger") + as(url().getUserInfo(), main, "TABLE ledger")).isEqualTo("aa");
+        assertThat(as(first, main, "TABLE ledger") + as(url().getUserInfo(), main, "TABLE ledger"))
+                .isEqualTo("aa");
         shop.client().post(shop.env() + "/restarts", Json.object());
         await(main, database -> !database.at("/attachments/0/rotating").asBoolean());
 
         String policy = shop.app() + "/preview-policy";
-        assertThat(shop.client().patch(policy, Json.object().put("database_id", get(main).path("id").asText())).code()).isEmpty();
+        assertThat(shop.client()
+                        .patch(
+                                policy,
+                                Json.object()
+                                        .put("database_id", get(main).path("id").asText()))
+                        .code())
+                .isEmpty();
         String copy = restore(main, Json.object().put("name", "copy").put("current", true), "ready");
-        assertThatThrownBy(() -> as(first, main, "TABLE ledger")).hasMessageContaining("password authentication failed");
+        assertThatThrownBy(() -> as(first, main, "TABLE ledger"))
+                .hasMessageContaining("password authentication failed");
         attach(copy);
-        assertThat(get(policy).at("/settings/database/source_id")).isEqualTo(get(copy).path("id"));
+        assertThat(get(policy).at("/settings/database/source_id"))
+                .isEqualTo(get(copy).path("id"));
         for (int number : List.of(1, 2)) {
-            assertThat(shop.client().post(shop.env() + "/secrets/rollback", Json.object().put("number", number)).code()).isEmpty();
+            assertThat(shop.client()
+                            .post(
+                                    shop.env() + "/secrets/rollback",
+                                    Json.object().put("number", number))
+                            .code())
+                    .isEmpty();
             assertThat(as(url().getUserInfo(), copy, "TABLE ledger")).isEqualTo("a");
         }
     }
@@ -196,7 +240,8 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
         server.images().putPostgres("registry.test/postgres:17-alpine", 17);
         String main = create("main");
         String before = instance(main);
-        assertThat(shop.client().post(main + "/upgrade", Json.object()).receiptStatus()).isEqualTo("unchanged");
+        assertThat(shop.client().post(main + "/upgrade", Json.object()).receiptStatus())
+                .isEqualTo("unchanged");
         shop.client().post(main + "/upgrade", Json.object().put("image", "registry.test/postgres:17-alpine"));
         await(main, database -> !database.path("instance_id").asText(before).equals(before));
         // What start.sh reports in such an image.

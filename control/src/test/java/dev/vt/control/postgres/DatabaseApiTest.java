@@ -83,7 +83,17 @@ class DatabaseApiTest {
     void settingsThatCouldRunCodeOrBreakBackupsAreRefused() {
         Shop shop = Shop.on(server);
         String path = shop.org() + "/databases/" + create(shop, "main").id() + "/settings";
-        Map.of("archive_command", "true", "fsync", "off", "work_men", "1MB", "work_mem", "1\n2", "shared_preload_libraries", "/tmp/own")
+        Map.of(
+                        "archive_command",
+                        "true",
+                        "fsync",
+                        "off",
+                        "work_men",
+                        "1MB",
+                        "work_mem",
+                        "1\n2",
+                        "shared_preload_libraries",
+                        "/tmp/own")
                 .forEach((name, value) -> {
                     ObjectNode body = Json.object();
                     body.putObject("settings").put(name, value);
@@ -207,8 +217,11 @@ class DatabaseApiTest {
         assertThat(shop.client().put(main, reads).receiptStatus()).isEqualTo("applied");
         assertThat(shop.client().put(main, reads).receiptStatus()).isEqualTo("unchanged");
         assertThat(secrets(shop)).containsExactly("DATABASE_URL", "READ_URL");
-        assertThat(shop.client().put(other, reads.put("variable", "OTHER_URL")).code()).isEqualTo("name_taken");
-        assertThat(shop.client().put(other, reads.put("read_variable", "DATABASE_URL").put("replace", true)).code())
+        assertThat(shop.client().put(other, reads.put("variable", "OTHER_URL")).code())
+                .isEqualTo("name_taken");
+        assertThat(shop.client()
+                        .put(other, reads.put("read_variable", "DATABASE_URL").put("replace", true))
+                        .code())
                 .isEqualTo("name_taken");
 
         shop.client().delete(main);

@@ -22,7 +22,15 @@ import org.junit.jupiter.api.Test;
 class DatabaseImportTest extends RunningPostgres17 {
     @BeforeAll
     static void installPostgis() throws Exception {
-        run("micromamba", "install", "-yqp", installation + "/17", "--override-channels", "-c", "conda-forge", "postgis");
+        run(
+                "micromamba",
+                "install",
+                "-yqp",
+                installation + "/17",
+                "--override-channels",
+                "-c",
+                "conda-forge",
+                "postgis");
     }
 
     private static byte[] run(String... command) throws Exception {
@@ -52,8 +60,7 @@ class DatabaseImportTest extends RunningPostgres17 {
         assertThat(sql(target, """
                 SELECT concat_ws('|', name, ST_AsText(location), obj_description(tableoid, 'pg_class'), nextval('places_id_seq'),
                   (SELECT max(srid) FROM spatial_ref_sys), (SELECT count(*) FROM filler))
-                FROM places WHERE name = 'oslo' AND embedding <-> '[0,0,2]' = 1"""))
-                .isEqualTo("Oslo|POINT(10.75 59.91)|Where we deliver|4|990001|10000");
+                FROM places WHERE name = 'oslo' AND embedding <-> '[0,0,2]' = 1""")).isEqualTo("Oslo|POINT(10.75 59.91)|Where we deliver|4|990001|10000");
     }
 
     @Test
@@ -67,18 +74,28 @@ class DatabaseImportTest extends RunningPostgres17 {
         Map<String, byte[]> broken = Map.of(
                 "incomplete", plain.substring(0, plain.indexOf("CREATE POLICY")).getBytes(UTF_8),
                 "end of file", Arrays.copyOf(custom, custom.length / 2),
-                "text after the end", plain.replace("TO authenticated;", "TO authenticated; SELECT 1;").getBytes(UTF_8),
+                "text after the end",
+                        plain.replace("TO authenticated;", "TO authenticated; SELECT 1;")
+                                .getBytes(UTF_8),
                 "UTF-16", plain.getBytes(StandardCharsets.UTF_16),
-                "the image lacks: absent", plain.replace("EXISTS vector", "EXISTS absent").getBytes(UTF_8),
-                "permission denied", plain.replace("EXISTS vector", "EXISTS file_fdw").getBytes(UTF_8));
+                "the image lacks: absent",
+                        plain.replace("EXISTS vector", "EXISTS absent").getBytes(UTF_8),
+                "permission denied",
+                        plain.replace("EXISTS vector", "EXISTS file_fdw").getBytes(UTF_8));
         for (var file : broken.entrySet()) {
-            assertThat(imported(target, upload(target, file.getValue()))).startsWith("failed").contains(file.getKey());
-            assertThat(sql(target, "SELECT concat(to_regnamespace('extensions'), to_regrole('authenticated'), to_regclass('ledger'))"))
+            assertThat(imported(target, upload(target, file.getValue())))
+                    .startsWith("failed")
+                    .contains(file.getKey());
+            assertThat(
+                            sql(
+                                    target,
+                                    "SELECT concat(to_regnamespace('extensions'), to_regrole('authenticated'), to_regclass('ledger'))"))
                     .isEmpty();
         }
 
         byte[] windows = ("\uFEFF" + plain.replace("\n", "\r\n")).getBytes(UTF_8);
-        for (byte[] file : List.of(custom, windows, dump(source, "-Ft"), dump(source, "-cZ1"), dump(source, "--inserts"))) {
+        for (byte[] file :
+                List.of(custom, windows, dump(source, "-Ft"), dump(source, "-cZ1"), dump(source, "--inserts"))) {
             ObjectNode request = upload(target, file);
             request.putArray("exclude_schemas").add("Old Data");
             assertThat(imported(target, request))
@@ -86,15 +103,22 @@ class DatabaseImportTest extends RunningPostgres17 {
                     .contains("triggers: webhook;", "publications: supabase_realtime;", "triggers: pgrst_ddl_watch;");
             assertThat(rows(target)).isEqualTo("GRANT é;,it's;\nGRANT \\.");
             assertThat(sql(target, """
-                    SELECT concat_ws('|', script(), encode(lo_get(4242), 'escape'), roles, to_regnamespace('"Old Data"')) FROM pg_policies"""))
-                    .isEqualTo("a;\nGRANT b;\n|large|{\"Support, 1st\",authenticated}");
+                    SELECT concat_ws('|', script(), encode(lo_get(4242), 'escape'), roles, to_regnamespace('"Old Data"')) FROM pg_policies""")).isEqualTo("a;\nGRANT b;\n|large|{\"Support, 1st\",authenticated}");
             assertThat(node.home(instance(target)).resolve("upload-a")).doesNotExist();
-            sql(target, "DROP SCHEMA auth, extensions CASCADE; DROP TABLE ledger; DROP FUNCTION script; SELECT lo_unlink(4242)");
+            sql(
+                    target,
+                    "DROP SCHEMA auth, extensions CASCADE; DROP TABLE ledger; DROP FUNCTION script; SELECT lo_unlink(4242)");
         }
     }
 
     private byte[] dump(String path, String option) throws Exception {
-        return run(binaries() + "/pg_dump", "-h" + node.home(instance(path)) + "/run", "-p" + port(path), "-Upostgres", option, "app");
+        return run(
+                binaries() + "/pg_dump",
+                "-h" + node.home(instance(path)) + "/run",
+                "-p" + port(path),
+                "-Upostgres",
+                option,
+                "app");
     }
 
     private ObjectNode upload(String path, byte[] file) throws IOException {
@@ -104,7 +128,9 @@ class DatabaseImportTest extends RunningPostgres17 {
 
     private String imported(String path, ObjectNode request) {
         assertThat(shop.client().post(path + "/import", request).code()).isEmpty();
-        JsonNode run = await(path, database -> !database.at("/last_import/status").asText().equals("running"))
+        JsonNode run = await(
+                        path,
+                        database -> !database.at("/last_import/status").asText().equals("running"))
                 .path("last_import");
         return run.path("status").asText() + ": " + run.path("detail").asText();
     }

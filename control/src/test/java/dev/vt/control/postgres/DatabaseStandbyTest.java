@@ -102,8 +102,11 @@ class DatabaseStandbyTest extends RunningDatabases {
         LocalNode b = other(a);
         shop.client().put(main + "/attachments/" + shop.envId(), Json.object());
         assertReadsGoTo(b);
-        TestNode.await("the standby's port is open", () -> requireNonNull(requireNonNull(b.plan()).network()).allowances().stream()
-                .anyMatch(allowance -> allowance.fromEnvId().equals(shop.envId()) && allowance.port() == 20001));
+        TestNode.await(
+                "the standby's port is open",
+                () -> requireNonNull(requireNonNull(b.plan()).network()).allowances().stream()
+                        .anyMatch(
+                                allowance -> allowance.fromEnvId().equals(shop.envId()) && allowance.port() == 20001));
         List<Instant> times = new ArrayList<>();
 
         // Only the standby can store the WAL from before these two switchovers.
@@ -139,10 +142,16 @@ class DatabaseStandbyTest extends RunningDatabases {
         writer.join();
         assertCommits(main, Instant.now());
         assertThat(log(a) + log(b)).containsOnlyOnce(COPYING);
-        assertThat(await(main, restorableTo(times.getLast())).path("backup").has("gaps")).isFalse();
+        assertThat(await(main, restorableTo(times.getLast())).path("backup").has("gaps"))
+                .isFalse();
         assertThat(objects(main, "base")).hasSize(1);
         for (int i = times.size() - 1; i >= 0; i--) {
-            String copy = restore(main, Json.object().put("name", "copy-" + i).put("time", times.get(i).toString()), "ready");
+            String copy = restore(
+                    main,
+                    Json.object()
+                            .put("name", "copy-" + i)
+                            .put("time", times.get(i).toString()),
+                    "ready");
             assertCommits(copy, times.get(i));
             shop.client().delete(copy);
         }
@@ -169,7 +178,10 @@ class DatabaseStandbyTest extends RunningDatabases {
         assertThat(shop.client().post(main + "/switchover", force).toString()).contains("vt nodes fence");
         a.close();
         server.nodeIsLost(a.id());
-        assertThat(server.operator().post("/v1/nodes/" + a.id() + "/fence", Json.object()).code()).isEmpty();
+        assertThat(server.operator()
+                        .post("/v1/nodes/" + a.id() + "/fence", Json.object())
+                        .code())
+                .isEmpty();
         assertThat(shop.client().post(main + "/switchover", force).code()).isEmpty();
         Instant time = afterACommit();
         await(main, restorableTo(time));
@@ -193,7 +205,8 @@ class DatabaseStandbyTest extends RunningDatabases {
     }
 
     private void assertCommits(String path, Instant time) throws Exception {
-        Set<Integer> stored = Stream.of(sql(path, "SELECT string_agg(n::text, ',') FROM ledger").split(",", -1))
+        Set<Integer> stored = Stream.of(
+                        sql(path, "SELECT string_agg(n::text, ',') FROM ledger").split(",", -1))
                 .map(Integer::valueOf)
                 .collect(Collectors.toSet());
         assertThat(commits.stream()
@@ -205,12 +218,16 @@ class DatabaseStandbyTest extends RunningDatabases {
     }
 
     private void assertReadsGoTo(LocalNode standby) throws Exception {
-        TestNode.await("reads go to the standby", () -> readers(standby).toString().matches("." + standby.first() + ":200\\d\\d."));
+        TestNode.await(
+                "reads go to the standby",
+                () -> readers(standby).toString().matches("." + standby.first() + ":200\\d\\d."));
         afterACommit();
-        String query = "SELECT FROM ledger WHERE pg_is_in_recovery() AND n = " + commits.getLast().number();
+        String query = "SELECT FROM ledger WHERE pg_is_in_recovery() AND n = "
+                + commits.getLast().number();
         Path pidFile = standby.home(standby.first()).resolve("data/postmaster.pid");
         TestNode.await("the standby returns the row", () -> {
-            try (Connection connection = connect(Integer.parseInt(Files.readAllLines(pidFile).get(3)), password(main));
+            try (Connection connection =
+                            connect(Integer.parseInt(Files.readAllLines(pidFile).get(3)), password(main));
                     Statement statement = connection.createStatement()) {
                 return statement.executeQuery(query).next();
             } catch (IOException | SQLException restarting) {
@@ -224,7 +241,8 @@ class DatabaseStandbyTest extends RunningDatabases {
         return requireNonNull(requireNonNull(of.plan()).network()).environments().stream()
                 .filter(env -> env.label().contains(".pg-main."))
                 .flatMap(env -> env.members().stream())
-                .flatMap(member -> Stream.ofNullable(member.alias()).map(alias -> member.instanceId() + ":" + alias.targetPort()))
+                .flatMap(member ->
+                        Stream.ofNullable(member.alias()).map(alias -> member.instanceId() + ":" + alias.targetPort()))
                 .toList();
     }
 
@@ -235,12 +253,15 @@ class DatabaseStandbyTest extends RunningDatabases {
     }
 
     private void switchOver() {
-        assertThat(shop.client().post(main + "/switchover", Json.object()).code()).isEmpty();
+        assertThat(shop.client().post(main + "/switchover", Json.object()).code())
+                .isEmpty();
     }
 
     private void awaitSync(LocalNode primary) {
-        await(main, database -> database.at("/standby/serves_reads").asBoolean()
-                && primary.runs(database.path("instance_id").asText()));
+        await(
+                main,
+                database -> database.at("/standby/serves_reads").asBoolean()
+                        && primary.runs(database.path("instance_id").asText()));
     }
 
     private LocalNode primary() {

@@ -30,8 +30,15 @@ class DatabaseStoreTest extends RunningDatabases {
         sql(main, "CREATE TABLE ledger AS SELECT 'a' AS note");
         Instant damaged = Instant.now();
         Files.delete(objects(main, "wal").getLast());
-        assertThat(shop.client().send("POST", main + "/backup", null).resource().at("/backup/base_pending").asBoolean()).isTrue();
-        assertThat(since(await(main, database -> !database.at("/backup/base_pending").asBoolean()))).isAfter(damaged);
+        assertThat(shop.client()
+                        .send("POST", main + "/backup", null)
+                        .resource()
+                        .at("/backup/base_pending")
+                        .asBoolean())
+                .isTrue();
+        assertThat(since(await(
+                        main, database -> !database.at("/backup/base_pending").asBoolean())))
+                .isAfter(damaged);
         assertThat(problems()).contains("database_backup_lost");
         assertThat(node.lastSegmentBytes()).isBetween(8 << 10, 64 << 10);
 
@@ -39,8 +46,12 @@ class DatabaseStoreTest extends RunningDatabases {
         DurableFiles.deleteTree(store.resolve("postgres"));
         server.advance(Duration.ofMinutes(1));
         await(main, database -> !database.at("/backup/restorable_since").isTextual());
-        assertThat(since(await(main, database -> database.at("/backup/restorable_since").isTextual()))).isAfter(emptied);
-        assertThat(rows(restore(main, Json.object().put("name", "copy"), "ready"))).isEqualTo("a");
+        assertThat(since(await(
+                        main,
+                        database -> database.at("/backup/restorable_since").isTextual())))
+                .isAfter(emptied);
+        assertThat(rows(restore(main, Json.object().put("name", "copy"), "ready")))
+                .isEqualTo("a");
     }
 
     @Test
@@ -59,14 +70,20 @@ class DatabaseStoreTest extends RunningDatabases {
 
         setStores(2, "main=dir:" + store);
         server.advance(Duration.ofMinutes(1));
-        assertThat(since(await(main, database -> database.at("/backup/gaps").size() == 1))).isEqualTo(since);
+        assertThat(since(await(main, database -> database.at("/backup/gaps").size() == 1)))
+                .isEqualTo(since);
         assertThat(problems()).doesNotContain("database_");
     }
 
     private void setStores(int revision, String... stores) {
         ObjectNode config = Json.object();
-        Stream.of(stores).forEach(config.putObject("document").putObject("backup").putArray("stores")::add);
-        assertThat(server.operator().ifMatch(revision).put("/v1/cluster/config", config).code()).isEmpty();
+        Stream.of(stores)
+                .forEach(config.putObject("document").putObject("backup").putArray("stores")::add);
+        assertThat(server.operator()
+                        .ifMatch(revision)
+                        .put("/v1/cluster/config", config)
+                        .code())
+                .isEmpty();
     }
 
     private static Instant since(JsonNode database) {

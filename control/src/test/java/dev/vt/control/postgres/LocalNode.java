@@ -115,7 +115,8 @@ final class LocalNode {
         String start = "mkdir $PGHOST && : >$PGHOST/.s.PGSQL.$PGPORT.lock && exec sh " + root + "/start.sh";
         Process process = command(variables, List.of("sh", "-c", start))
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(home.resolve("log").toFile()))
+                .redirectOutput(
+                        ProcessBuilder.Redirect.appendTo(home.resolve("log").toFile()))
                 .start();
         servers.put(instanceId, new Server(variables, process, home));
         TestNode.await("the member runs", () -> Files.exists(home.resolve("run/applied")));

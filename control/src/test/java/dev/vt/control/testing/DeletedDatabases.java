@@ -48,7 +48,15 @@ public final class DeletedDatabases {
                 "the deletion",
                 () -> client.get(path).json().path("status").asText().equals("deleted"));
         Observation stored = new Observation(
-                now, null, null, null, new Observation.Archived("end", SEGMENT, 1, now, now), List.of(), null, null, null);
+                now,
+                null,
+                null,
+                null,
+                new Observation.Archived("end", SEGMENT, 1, now, now),
+                List.of(),
+                null,
+                null,
+                null);
         server.control()
                 .system()
                 .asSystem(

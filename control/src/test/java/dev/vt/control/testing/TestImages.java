@@ -57,8 +57,21 @@ public final class TestImages implements ImageSource {
     public void putPostgres(String reference, int major) {
         String digest = put(reference, reference);
         ImageConfig config = new ImageConfig(
-                "linux", "amd64", List.of("postgres"), List.of(), List.of("PG_MAJOR=" + major), "/", null, null, List.of());
-        images.put(reference, new ReleaseImage(digest, List.of(new ReleaseImage.PlatformDigest("linux", "amd64", digest)), Json.toTree(config)));
+                "linux",
+                "amd64",
+                List.of("postgres"),
+                List.of(),
+                List.of("PG_MAJOR=" + major),
+                "/",
+                null,
+                null,
+                List.of());
+        images.put(
+                reference,
+                new ReleaseImage(
+                        digest,
+                        List.of(new ReleaseImage.PlatformDigest("linux", "amd64", digest)),
+                        Json.toTree(config)));
     }
 
     @Override

@@ -128,14 +128,20 @@ public final class ProjectSchema {
                     .or(Map.of()));
 
     private static final TableShape DATABASE = table(
-            key("image", ManifestSchema.IMAGE_REFERENCE, "Image with which it is created. Defaults to that of the cluster."),
+            key(
+                    "image",
+                    ManifestSchema.IMAGE_REFERENCE,
+                    "Image with which it is created. Defaults to that of the cluster."),
             key("local_image", text(1, 512), "Name of the image in image_layout that replaces image."),
             key("region", formed(1, 32, RegionName.PATTERN, "the name of a region"), "Region in which it is created."),
             key("memory", new Shape.SizeShape(256L << 20), "Memory. A change restarts the server."),
             key("disk", new Shape.SizeShape(1L << 30), "Minimum size of the disk."),
             key("standby", new FlagShape(), "Whether it has a standby with automatic failover."),
             key("allow_create_database", new FlagShape(), "Whether apps may create further databases."),
-            key("data", PATH, "Path of a file of pg_dump, which is imported if the database is empty and not attached."),
+            key(
+                    "data",
+                    PATH,
+                    "Path of a file of pg_dump, which is imported if the database is empty and not attached."),
             key(
                             "settings",
                             new MapShape("parameter", Pattern.compile("[a-z][a-z0-9_.]{0,62}"), text(0, 200), 0, 100),
@@ -158,7 +164,10 @@ public final class ProjectSchema {
                                     DESCRIPTION),
                             "The project.")
                     .mandatory(),
-            key("databases", new MapShape("database", DATABASE_NAME, DATABASE, 0, 256), "One table per managed database.")
+            key(
+                            "databases",
+                            new MapShape("database", DATABASE_NAME, DATABASE, 0, 256),
+                            "One table per managed database.")
                     .or(Map.of()),
             key("apps", new MapShape("app", LONG_NAME, APP, 0, 256), "One table per app, in the order of deployment.")
                     .or(Map.of()));

@@ -92,10 +92,12 @@ final class ProcessRules {
 
     private void redirect(List<String> rules, ProcessAddress process, NodeNetwork.Alias alias, Ipv6Prefix instance) {
         String match = " tcp dport " + alias.port();
-        rules.add("ip6 daddr " + process.ipv6().address() + match + " dnat ip6 to [" + instance.address() + "]:" + alias.targetPort());
+        rules.add("ip6 daddr " + process.ipv6().address() + match + " dnat ip6 to [" + instance.address() + "]:"
+                + alias.targetPort());
         input.members()
                 .ipv4(instance)
-                .ifPresent(ipv4 -> rules.add("ip daddr " + process.ipv4() + match + " dnat ip to " + ipv4 + ":" + alias.targetPort()));
+                .ifPresent(ipv4 -> rules.add(
+                        "ip daddr " + process.ipv4() + match + " dnat ip to " + ipv4 + ":" + alias.targetPort()));
     }
 
     private static void balance(List<String> rules, String family, String address, List<String> instances) {

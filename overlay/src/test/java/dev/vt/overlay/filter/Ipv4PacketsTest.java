@@ -216,9 +216,11 @@ class Ipv4PacketsTest {
     @Test
     void anAliasLeadsToAnotherPortOfItsInstance() throws Exception {
         probe.listen(hosts.guestCommand("g3"), 91);
-        Member standby = new Member("g3", "standby", ipv6(3), true, List.of(), null, new NodeNetwork.Alias("read", 90, 91));
+        Member standby =
+                new Member("g3", "standby", ipv6(3), true, List.of(), null, new NodeNetwork.Alias("read", 90, 91));
         Environment database = new Environment("env_b", "b.app.org", true, true, List.of(standby));
-        ProcessAddress read = ProcessAddress.of(Subnet.parse("fd00::/64"), database).getFirst();
+        ProcessAddress read =
+                ProcessAddress.of(Subnet.parse("fd00::/64"), database).getFirst();
         List<String> targets = List.of(read.ipv6().address() + "|90", read.ipv4() + "|90");
         NodeNetwork network = network(
                 List.of(new Allowance("env_a", "env_b", 90), new Allowance("env_a", "env_b", 91)),

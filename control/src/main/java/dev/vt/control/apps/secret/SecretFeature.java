@@ -43,8 +43,8 @@ public final class SecretFeature implements Feature {
         this.secrets = secrets;
         SecretVault vault = new SecretVault(state, wrapper);
         SecretWriter writer = new SecretWriter(state, wrapper, random);
-        this.handlers =
-                new SecretHandlers(mutations, system, clock, state, envs, secrets, vault, writer, random, databaseLogins, outcomes);
+        this.handlers = new SecretHandlers(
+                mutations, system, clock, state, envs, secrets, vault, writer, random, databaseLogins, outcomes);
         this.shredder = new SecretShredder(state, system, secrets, vault, used);
     }
 

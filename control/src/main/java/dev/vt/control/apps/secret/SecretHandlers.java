@@ -357,8 +357,9 @@ final class SecretHandlers {
         try (SecretBundle current = logins.isEmpty() ? SecretBundle.empty() : content(env)) {
             Map<String, @Nullable SecretBytes> retained = new TreeMap<>();
             current.values().forEach((key, value) -> {
-                if (logins.stream().anyMatch(login ->
-                        SecretEdit.contains(value, login) && !SecretEdit.contains(old.values().get(key), login))) {
+                if (logins.stream()
+                        .anyMatch(login -> SecretEdit.contains(value, login)
+                                && !SecretEdit.contains(old.values().get(key), login))) {
                     retained.put(key, value);
                     draft.change(new Change("same", "secret", null, key, "retained for an attached database", false));
                 }

@@ -62,11 +62,7 @@ public final class SecretWriter {
         String cause = values.values().stream().allMatch(Objects::isNull) ? "unset" : "set";
         try (SecretBundle before = current(env.id());
                 SecretBundle after = SecretEdit.patched(before, values)) {
-            write(
-                    draft,
-                    env,
-                    after,
-                    fingerprint -> new SecretCommand.Write(cause, fingerprint, after.keys()));
+            write(draft, env, after, fingerprint -> new SecretCommand.Write(cause, fingerprint, after.keys()));
         }
     }
 
@@ -76,7 +72,11 @@ public final class SecretWriter {
                 SecretBundle replaced = SecretEdit.substituted(before, replacements);
                 SecretBundle after = SecretEdit.patched(replaced, new HashMap<>(values))) {
             return !after.keys().isEmpty()
-                    && write(draft, env, after, fingerprint -> new SecretCommand.Write("set", fingerprint, after.keys()))
+                    && write(
+                                    draft,
+                                    env,
+                                    after,
+                                    fingerprint -> new SecretCommand.Write("set", fingerprint, after.keys()))
                             .isPresent();
         }
     }

@@ -30,11 +30,11 @@ public final class StoreLocality {
     }
 
     /** Checks the first of the entries of {@code backup.stores}, which receives new backups. */
-public static boolean firstIsOnThisMachine(List<String> entries) {
-return entries.stream().limit(1).anyMatch(entry -> isOnThisMachine(entry.substring(entry.indexOf('=') + 1)));
-}
+    public static boolean firstIsOnThisMachine(List<String> entries) {
+        return entries.stream().limit(1).anyMatch(entry -> isOnThisMachine(entry.substring(entry.indexOf('=') + 1)));
+    }
 
-static boolean isLocal(String location, List<String> mounts) {
+    static boolean isLocal(String location, List<String> mounts) {
         if (!location.startsWith("dir:")) {
             return LOOPBACK.matcher(location).matches();
         }

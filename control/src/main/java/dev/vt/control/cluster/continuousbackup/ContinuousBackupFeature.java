@@ -104,10 +104,10 @@ public final class ContinuousBackupFeature implements Feature {
     }
 
     public boolean storeIsOnThisMachine() {
-return StoreLocality.firstIsOnThisMachine(wiring.config().get().stores());
-}
+        return StoreLocality.firstIsOnThisMachine(wiring.config().get().stores());
+    }
 
-public void updateGauges(ServerMetrics metrics) {
+    public void updateGauges(ServerMetrics metrics) {
         ContinuousBackupStatus status = status();
         boolean off = status.state() == ContinuousBackupStatus.State.OFF;
         metrics.set(

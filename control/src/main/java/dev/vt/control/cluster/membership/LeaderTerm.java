@@ -97,8 +97,8 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
 
     public void start() {
         thread.start();
-AddressAnnouncer addresses = new AddressAnnouncer(self, eventLog, clusters, servers, clock, ids);
-Thread.ofVirtual().name("address-announcer").start(() -> addresses.run(closing));
+        AddressAnnouncer addresses = new AddressAnnouncer(self, eventLog, clusters, servers, clock, ids);
+        Thread.ofVirtual().name("address-announcer").start(() -> addresses.run(closing));
     }
 
     /** Waits until this server has become the leader at least once. Returns false on timeout. */

@@ -91,8 +91,10 @@ final class ServerProjection implements Projection {
                                 payload.path("reason_code").asText(),
                                 "detail",
                                 payload.path("detail").asText()));
-            case "server.addresses_set" -> TABLE.update(tx, event, Map.of("addresses", payload.path("addresses").toString()));
-case "server.zone_set" ->
+            case "server.addresses_set" ->
+                TABLE.update(
+                        tx, event, Map.of("addresses", payload.path("addresses").toString()));
+            case "server.zone_set" ->
                 TABLE.update(tx, event, Map.of("zone", payload.path("zone").asText()));
             case "server.region_set" ->
                 TABLE.update(tx, event, Map.of("region", payload.path("region").asText()));

@@ -288,9 +288,12 @@ final class ClusterChecks {
 
     private static List<Check> backups(Facts facts) {
         BackupFacts backups = facts.backups();
-if (backups.storeOnMachine() && backups.problems().isEmpty()) {
-return List.of(Check.warn("backups", "the backup store is on the server's machine, and would be lost with it", "vt backups setup s3:https://HOST/BUCKET"));
-}
+        if (backups.storeOnMachine() && backups.problems().isEmpty()) {
+            return List.of(Check.warn(
+                    "backups",
+                    "the backup store is on the server's machine, and would be lost with it",
+                    "vt backups setup s3:https://HOST/BUCKET"));
+        }
         if (backups.current() || !backups.problems().isEmpty()) {
             List<Check> found = backups.problems().stream()
                     .map(problem -> Check.fail("backups", problem, "vt cluster backups status"))

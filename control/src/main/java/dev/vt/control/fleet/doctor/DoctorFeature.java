@@ -128,7 +128,8 @@ public final class DoctorFeature implements Feature {
                         backups.conditions().stream()
                                 .map(ClusterCondition::detail)
                                 .toList(),
-                        backups.storeName(), backups.storeIsOnThisMachine()),
+                        backups.storeName(),
+                        backups.storeIsOnThisMachine()),
                 disks.all(),
                 gossip.missingAddress().map(InetAddress::getHostAddress),
                 cluster.time.status(cluster.servers::names),

@@ -99,7 +99,14 @@ record NetworkFacts(
             List<Integer> ports,
             String searchLabel,
             NodeNetwork.@Nullable Alias alias) {
-        Placed(String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports, String searchLabel) {
+        Placed(
+                String instanceId,
+                String envId,
+                String processType,
+                String address,
+                boolean ready,
+                List<Integer> ports,
+                String searchLabel) {
             this(instanceId, envId, processType, address, ready, ports, searchLabel, null);
         }
 

@@ -61,7 +61,8 @@ final class NetworkPlanner {
             if (instance.alias() instanceof NodeNetwork.Alias alias) {
                 facts.allowances().stream()
                         .filter(each -> each.toEnvId().equals(instance.envId()) && each.port() == alias.port())
-                        .forEach(each -> all.add(new NodeNetwork.Allowance(each.fromEnvId(), each.toEnvId(), alias.targetPort())));
+                        .forEach(each -> all.add(
+                                new NodeNetwork.Allowance(each.fromEnvId(), each.toEnvId(), alias.targetPort())));
             }
         }
         return all.stream().distinct().toList();
@@ -197,9 +198,7 @@ final class NetworkPlanner {
                             instance.address(),
                             instance.ready(),
                             instance.ports().stream().distinct().sorted().toList(),
-                            instance.searchLabel().equals(labels.get(instance.envId()))
-                                    ? null
-                                    : instance.searchLabel(),
+                            instance.searchLabel().equals(labels.get(instance.envId())) ? null : instance.searchLabel(),
                             instance.alias()));
         }
         Egress limit = Egress.clusterLimit(config);

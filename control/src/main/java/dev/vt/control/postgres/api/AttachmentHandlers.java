@@ -81,7 +81,13 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                         env.name() + " already has the secret " + variable,
                         "add --replace to overwrite it, or --as NAME to use another one");
             }
-            boolean opened = add(draft, database, env, attachment, body.readVariable(), detachOthers(call, draft, database, attachment));
+            boolean opened = add(
+                    draft,
+                    database,
+                    env,
+                    attachment,
+                    body.readVariable(),
+                    detachOthers(call, draft, database, attachment));
             draft.resource(database.id()).id("env", env.id());
             if (opened || addsReads || content != Content.OWN) {
                 DatabaseViews.audit(draft, call, database.id());
@@ -90,7 +96,13 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
     }
 
     /** Returns whether the network policy is new. */
-    boolean add(Draft draft, Database database, Env env, Database.Attachment attachment, @Nullable String readVariable, Map<String, String> replacements) {
+    boolean add(
+            Draft draft,
+            Database database,
+            Env env,
+            Database.Attachment attachment,
+            @Nullable String readVariable,
+            Map<String, String> replacements) {
         try (SecretBytes url = url(database, attachment, views.host(database));
                 SecretBytes readUrl = new ReadUrls(services, views).url(database, attachment)) {
             Map<String, SecretBytes> urls = readVariable == null
@@ -113,7 +125,8 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
     }
 
     /** Detaches the database that the secret has named so far. Returns what to replace in the other secrets. */
-    private Map<String, String> detachOthers(Call call, Draft draft, Database database, Database.Attachment attachment) {
+    private Map<String, String> detachOthers(
+            Call call, Draft draft, Database database, Database.Attachment attachment) {
         Map<String, String> replacements = new HashMap<>();
         for (Database other : services.databases().live()) {
             other.clients()
@@ -142,19 +155,33 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                 .map(each -> appOf(from, each))
                 .toList();
         String switching = appOf(from, leaving);
-        services.references().move(draft, from.id(), to.id(), app -> app.equals(switching)
-                ? !remaining.contains(app)
-                : remaining.isEmpty() && services.apps().apps.find(call.org(), app)
-                        .filter(found -> call.caller().administers(Location.of(found.owner())))
-                        .isPresent());
+        services.references()
+                .move(
+                        draft,
+                        from.id(),
+                        to.id(),
+                        app -> app.equals(switching)
+                                ? !remaining.contains(app)
+                                : remaining.isEmpty()
+                                        && services.apps()
+                                                .apps
+                                                .find(call.org(), app)
+                                                .filter(found -> call.caller().administers(Location.of(found.owner())))
+                                                .isPresent());
     }
 
     private String appOf(Database database, Database.Attachment attachment) {
-        return requireNonNull(services.apps().envs.find(database.org(), attachment.envId()).orElseThrow().row().appId());
+        return requireNonNull(services.apps()
+                .envs
+                .find(database.org(), attachment.envId())
+                .orElseThrow()
+                .row()
+                .appId());
     }
 
     /** Maps the role, password and hosts of one attachment to those of another. */
-    private Map<String, String> replacements(Database from, Database.Attachment old, Database to, Database.Attachment next) {
+    private Map<String, String> replacements(
+            Database from, Database.Attachment old, Database to, Database.Attachment next) {
         Map<String, String> texts = new HashMap<>();
         texts.put(old.role(), next.role());
         texts.put(
@@ -176,10 +203,12 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         return views.mutate(call, draft -> {
             Database database = views.changeable(call, "rotating a password");
             Env env = env(call);
-            Database.Attachment old = database.clients().of(env.id()).orElseThrow(() -> DatabaseViews.refusal(
-                    ErrorCode.INVALID_STATE,
-                    "database " + database.name() + " is not attached to " + env.name(),
-                    "vt postgres describe " + database.name()));
+            Database.Attachment old = database.clients()
+                    .of(env.id())
+                    .orElseThrow(() -> DatabaseViews.refusal(
+                            ErrorCode.INVALID_STATE,
+                            "database " + database.name() + " is not attached to " + env.name(),
+                            "vt postgres describe " + database.name()));
             Database.Attachment next = new Database.Attachment(env.id(), old.variable(), draft.newId("pgrole"));
             if (!services.secrets().substitute(draft, env, replacements(database, old, database, next), Map.of())) {
                 throw DatabaseViews.refusal(
@@ -187,7 +216,8 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
                         "no secret of " + env.name() + " contains the password",
                         "vt postgres attach " + database.name() + " --replace --as " + old.variable());
             }
-            List<Database.Rotation> running = new ArrayList<>(database.rotations().except(env.id()));
+            List<Database.Rotation> running =
+                    new ArrayList<>(database.rotations().except(env.id()));
             running.add(new Database.Rotation(env.id(), old.role(), draft.now()));
             List<Database.Attachment> all = database.clients().attachments().stream()
                     .map(each -> each.equals(old) ? next : each)
@@ -227,7 +257,8 @@ record AttachmentHandlers(Services services, DatabaseViews views, NetworkPolicie
         Edit<DatabaseEvent> edit = Databases.edit(draft, database);
         edit.update(new DatabaseEvent.AttachmentsChanged(rest));
         if (database.rotations().includes(attachment.envId())) {
-            edit.append(new DatabaseEvent.RotationsChanged(new Database.Rotations(database.rotations().except(attachment.envId()))));
+            edit.append(new DatabaseEvent.RotationsChanged(
+                    new Database.Rotations(database.rotations().except(attachment.envId()))));
         }
     }
 

@@ -43,7 +43,9 @@ public record DatabaseBackupStatus(Services services) {
     private BackupStatus status(Database database) {
         ClusterConfig config = services.config().get();
         Optional<Instant> until = services.databases().window(database).map(RestoreWindow::until);
-        String base = database.baseBackups().isEmpty() ? "" : database.baseBackups().getLast().id();
+        String base = database.baseBackups().isEmpty()
+                ? ""
+                : database.baseBackups().getLast().id();
         return new BackupStatus(
                 BackupKind.DATABASE,
                 database.id(),

@@ -97,7 +97,11 @@ public final class DatabaseFeature implements Feature {
                                 Kind.UPDATE,
                                 AdministrationHandlers.Configure.class))
                         .audited(),
-                Endpoint.get("databases.activity", ITEM + "/activity", Access.org("logs:read"), administration::activity)
+                Endpoint.get(
+                                "databases.activity",
+                                ITEM + "/activity",
+                                Access.org("logs:read"),
+                                administration::activity)
                         .withSignature(new Signature(
                                 "Get the sessions, lock waits, slowest queries and largest tables of a database",
                                 Kind.GET,
@@ -143,9 +147,7 @@ public final class DatabaseFeature implements Feature {
                         .audited(),
                 Endpoint.post("databases.import", ITEM + "/import", WRITE, databases::startImport)
                         .withSignature(signature(
-                                "Copy another PostgreSQL database into an empty one",
-                                Kind.UPDATE,
-                                ImportRequest.class))
+                                "Copy another PostgreSQL database into an empty one", Kind.UPDATE, ImportRequest.class))
                         .audited(),
                 Endpoint.put("databases.attach", ATTACHMENT, WRITE, attachments::attach)
                         .withSignature(signature(
@@ -154,7 +156,8 @@ public final class DatabaseFeature implements Feature {
                                 AttachmentHandlers.Attach.class))
                         .audited(),
                 Endpoint.post("databases.rotate", ATTACHMENT + "/rotate", WRITE, attachments::rotate)
-                        .withSignature(signature("Give an attached environment a new role and password", Kind.UPDATE, null))
+                        .withSignature(
+                                signature("Give an attached environment a new role and password", Kind.UPDATE, null))
                         .audited(),
                 Endpoint.delete("databases.detach", ATTACHMENT, WRITE, attachments::detach)
                         .withSignature(signature(

@@ -222,12 +222,17 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
     /** Whether another version of vt created its release. */
     private boolean hasOlderScripts(Database database) {
         Database.Spec spec = database.spec();
-        Manifest current = PostgresManifest.of(spec.memoryBytes(), spec.diskBytes(), database.settings().restarts());
-        return !firstMember(current).files().equals(firstMember(services.release(database).manifest()).files());
+        Manifest current = PostgresManifest.of(
+                spec.memoryBytes(), spec.diskBytes(), database.settings().restarts());
+        return !firstMember(current)
+                .files()
+                .equals(firstMember(services.release(database).manifest()).files());
     }
 
     private static ProcessSpec firstMember(Manifest manifest) {
-        return manifest.effective(Database.ENV).process(Replication.MEMBERS.getFirst()).orElseThrow();
+        return manifest.effective(Database.ENV)
+                .process(Replication.MEMBERS.getFirst())
+                .orElseThrow();
     }
 
     private void upgradeAs(Call call, Draft draft, Database source, ReleaseImages images, String name) {
@@ -329,7 +334,8 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
     }
 
     private void update(Call call, Draft draft, Database database, ReleaseImages images, Database.Spec wanted) {
-        Release release = services.update(draft, database, images, wanted, database.settings().restarts());
+        Release release = services.update(
+                draft, database, images, wanted, database.settings().restarts());
         draft.rehearse(trial -> services.deploy()
                 .startProcess(
                         trial,
@@ -350,7 +356,8 @@ record DatabaseHandlers(Services services, DatabaseViews views) {
     }
 
     Reply startImport(Call call) {
-        ImportSource source = RequestReader.read(call.bodyObject(), ImportRequest.class).source();
+        ImportSource source =
+                RequestReader.read(call.bodyObject(), ImportRequest.class).source();
         return views.mutate(call, draft -> {
             Database database = running(views.changeable(call, "importing"));
             if (Database.Run.isRunning(database.lastImport())) {

@@ -48,7 +48,8 @@ record DatabaseOverview(Services services, DatabaseViews views) {
     }
 
     private List<ActiveProblem> findings(Database database, Instant now) {
-        return FindingProblems.of(subject(database), database.name(), services.databases().findings(database.id()), now);
+        return FindingProblems.of(
+                subject(database), database.name(), services.databases().findings(database.id()), now);
     }
 
     /** A database that was upgraded is no longer reported, unless it still has clients. */

@@ -54,7 +54,7 @@ record DatabaseResponse(
         @Doc("The node of the primary.") @Nullable String node,
         @Doc("The region of the primary.") @OmitEmpty String region,
         @Nullable StandbyResponse standby,
-        
+
         @Doc("The PostgreSQL parameters that differ from vt's defaults.") @OmitEmpty
         Map<String, String> settings,
 
@@ -93,7 +93,9 @@ record DatabaseResponse(
             @Schema.Id("env") String envId,
             @Doc("The secret that holds the URL.") String variable,
             @Doc("Whether its role is known to exist.") boolean ready,
-            @Doc("Whether its previous password is still valid.") @OmitEmpty boolean rotating) {}
+
+            @Doc("Whether its previous password is still valid.") @OmitEmpty
+            boolean rotating) {}
 
     @Ref("DatabaseBackup")
     record Backup(
@@ -125,7 +127,13 @@ record DatabaseResponse(
 
     /** Pure. */
     static DatabaseResponse of(
-            Database database, Observation seen, DatabaseFindings findings, String host, Nodes nodes, @Nullable String instanceId, Instant now) {
+            Database database,
+            Observation seen,
+            DatabaseFindings findings,
+            String host,
+            Nodes nodes,
+            @Nullable String instanceId,
+            Instant now) {
         Optional<Observation.Server> server = seen.current(now)
                 .filter(_ -> instanceId != null
                         && !database.replication().stage().changesPrimary()
@@ -162,11 +170,19 @@ record DatabaseResponse(
                 database.settings().parameters(),
                 database.settings().allowCreateDatabase(),
                 findings.pendingRestart(),
-                findings.rejectedSetting() == null ? null : findings.rejectedSetting().detail(),
-                findings.rejectedImage() == null ? null : findings.rejectedImage().detail(),
+                findings.rejectedSetting() == null
+                        ? null
+                        : findings.rejectedSetting().detail(),
+                findings.rejectedImage() == null
+                        ? null
+                        : findings.rejectedImage().detail(),
                 findings.staleCollations(),
                 database.clients().attachments().stream()
-                        .map(each -> new Attachment(each.envId(), each.variable(), roles.contains(each.role()), database.rotations().includes(each.envId())))
+                        .map(each -> new Attachment(
+                                each.envId(),
+                                each.variable(),
+                                roles.contains(each.role()),
+                                database.rotations().includes(each.envId())))
                         .toList(),
                 new Backup(
                         database.backups() == null ? null : database.backups().store(),
@@ -205,7 +221,9 @@ record DatabaseResponse(
                     yield Status.UPDATING;
                 }
                 yield server.filter(running -> running.closedFor() == null)
-                        .map(running -> running.readOnly() ? Status.READ_ONLY : database.settings().pending() ? Status.UPDATING : Status.READY)
+                        .map(running -> running.readOnly()
+                                ? Status.READ_ONLY
+                                : database.settings().pending() ? Status.UPDATING : Status.READY)
                         .orElse(Status.UNAVAILABLE);
             }
         };

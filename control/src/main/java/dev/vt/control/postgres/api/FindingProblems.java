@@ -16,18 +16,20 @@ final class FindingProblems {
 
     static List<ActiveProblem> of(Subject subject, String name, DatabaseFindings findings, Instant now) {
         List<ActiveProblem> found = new ArrayList<>();
-        recent(findings.rejectedSetting(), now).ifPresent(detail -> found.add(ActiveProblem.warning(
-                "database_setting_reverted",
-                subject,
-                "database " + name + " would not start with a setting",
-                detail,
-                "vt postgres describe " + name)));
-        recent(findings.rejectedImage(), now).ifPresent(detail -> found.add(ActiveProblem.warning(
-                "database_upgrade_reverted",
-                subject,
-                "database " + name + " cannot run in the new image",
-                detail,
-                "vt postgres upgrade " + name + " --image IMAGE --as NAME")));
+        recent(findings.rejectedSetting(), now)
+                .ifPresent(detail -> found.add(ActiveProblem.warning(
+                        "database_setting_reverted",
+                        subject,
+                        "database " + name + " would not start with a setting",
+                        detail,
+                        "vt postgres describe " + name)));
+        recent(findings.rejectedImage(), now)
+                .ifPresent(detail -> found.add(ActiveProblem.warning(
+                        "database_upgrade_reverted",
+                        subject,
+                        "database " + name + " cannot run in the new image",
+                        detail,
+                        "vt postgres upgrade " + name + " --image IMAGE --as NAME")));
         if (!findings.staleCollations().isEmpty()) {
             String refresh = findings.staleCollations().stream()
                     .map(collation -> collation.equals(DatabaseFindings.DEFAULT_COLLATION)
@@ -39,7 +41,8 @@ final class FindingProblems {
                     subject,
                     "indexes of database " + name + " may return wrong results",
                     "its image has another version of the collations " + String.join(", ", findings.staleCollations()),
-                    "vt postgres connect " + name + " --superuser -- -v ON_ERROR_STOP=1 -c 'REINDEX DATABASE app' -c '" + refresh + "'"));
+                    "vt postgres connect " + name + " --superuser -- -v ON_ERROR_STOP=1 -c 'REINDEX DATABASE app' -c '"
+                            + refresh + "'"));
         }
         return found;
     }

@@ -21,8 +21,8 @@ record ReadUrls(Services services, DatabaseViews views) {
     private SecretBytes url(Database database, Database.Attachment attachment, String primaryHost) {
         String password = services.databases().key(database.id()).password(attachment.role());
         String host = Topology.READ_NAME + primaryHost.substring(Database.PRIMARY_NAME.length());
-        return SecretBytes.owning(("postgresql://" + attachment.role() + ":" + password + "@" + host + ":" + Database.PORT
-                        + "/app?sslmode=disable&options=--default_transaction_read_only%3Don")
+        return SecretBytes.owning(("postgresql://" + attachment.role() + ":" + password + "@" + host + ":"
+                        + Database.PORT + "/app?sslmode=disable&options=--default_transaction_read_only%3Don")
                 .getBytes(UTF_8));
     }
 
@@ -32,7 +32,9 @@ record ReadUrls(Services services, DatabaseViews views) {
         try (SecretBundle bundle = services.apps().secretDelivery.bundle(attachment.envId())) {
             for (String host : views.hosts(database)) {
                 try (SecretBytes url = url(database, attachment, host)) {
-                    bundle.keys().stream().filter(name -> url.equals(bundle.values().get(name))).forEach(names::add);
+                    bundle.keys().stream()
+                            .filter(name -> url.equals(bundle.values().get(name)))
+                            .forEach(names::add);
                 }
             }
         }

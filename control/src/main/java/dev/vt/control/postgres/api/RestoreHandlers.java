@@ -184,7 +184,9 @@ record RestoreHandlers(Services services, DatabaseViews views, Deploys deploys) 
             draft.resource(database.id());
             Databases.edit(draft, database)
                     .update(new DatabaseEvent.BackupsChanged(new Database.Backups(
-                            database.backups() == null ? store : database.backups().store(),
+                            database.backups() == null
+                                    ? store
+                                    : database.backups().store(),
                             database.baseBackups(),
                             draft.now())));
         });

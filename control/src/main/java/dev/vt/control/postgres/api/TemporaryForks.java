@@ -124,7 +124,8 @@ public final class TemporaryForks {
                 services.databases().get(id),
                 env,
                 new Database.Attachment(env.id(), variable, draft.newId("pgrole")),
-null,                Map.of());
+                null,
+                Map.of());
     }
 
     /** Returns the names of the secrets that hold its URL. */

@@ -162,7 +162,8 @@ public record Database(
      * @param bases oldest first
      * @param requestedAt when a user asked for one that is not complete yet
      */
-    public record Backups(String store, List<BaseBackup> bases, @Nullable Instant requestedAt) {
+    public record Backups(
+            String store, List<BaseBackup> bases, @Nullable Instant requestedAt) {
         public Backups(String store, List<BaseBackup> bases) {
             this(store, bases, null);
         }

@@ -60,7 +60,8 @@ public final class Databases extends ResourceQueries<Database> {
     }
 
     /** Gives the primary the name that clients use, whichever member it is. Members find each other by the same names. */
-    public static Map<String, Function<String, ProcessNames.Published>> processNames(Handle handle, List<String> envIds) {
+    public static Map<String, Function<String, ProcessNames.Published>> processNames(
+            Handle handle, List<String> envIds) {
         return handle.createQuery("SELECT * FROM databases WHERE own_env_id = ANY(:envs)")
                 .bindArray("envs", String.class, envIds)
                 .map((row, _) -> Database.of(row))
@@ -102,7 +103,8 @@ public final class Databases extends ResourceQueries<Database> {
     public List<String> loginsOf(String envId) {
         return live().stream()
                 .flatMap(database -> database.clients().of(envId).stream()
-                        .flatMap(each -> Stream.of(each.role(), key(database.id()).password(each.role()))))
+                        .flatMap(each ->
+                                Stream.of(each.role(), key(database.id()).password(each.role()))))
                 .toList();
     }
 

@@ -83,7 +83,8 @@ public record Observation(
             unusable = List.copyOf(unusable);
         }
 
-        public Archived(String restorePoint, String lastSegment, long lastCommitId, Instant lastCommitAt, Instant until) {
+        public Archived(
+                String restorePoint, String lastSegment, long lastCommitId, Instant lastCommitAt, Instant until) {
             this(restorePoint, lastSegment, lastCommitId, lastCommitAt, until, false, List.of());
         }
 
@@ -110,7 +111,10 @@ public record Observation(
         return backups != null
                 && (backups.requestedAt() != null
                         || RestoreWindow.of(backups.bases(), timelines())
-                                .filter(window -> window.spans().getLast().bases().contains(backups.bases().getLast()))
+                                .filter(window -> window.spans()
+                                        .getLast()
+                                        .bases()
+                                        .contains(backups.bases().getLast()))
                                 .isEmpty());
     }
 

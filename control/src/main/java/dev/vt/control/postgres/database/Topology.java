@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param standbyReadable whether the standby is in sync and answers queries
  */
 public record Topology(
-        Replication state, @Nullable String fault, @Nullable Instant inSyncUntil, @OmitEmpty boolean standbyReadable) {
+        Replication state,
+        @Nullable String fault,
+        @Nullable Instant inSyncUntil,
+        @OmitEmpty boolean standbyReadable) {
     /** The name in DNS of the member that serves reads. */
     public static final String READ_NAME = "read";
 

@@ -74,7 +74,9 @@ public record Administration(PostgresInstance target) {
         parameters.keySet().removeIf(name -> !DatabaseSettings.isManaged(name));
         return new Configuration(
                 parameters,
-                settings.revision() > 0 ? settings.allowCreateDatabase() : !values(output, "create_database", "true").isEmpty(),
+                settings.revision() > 0
+                        ? settings.allowCreateDatabase()
+                        : !values(output, "create_database", "true").isEmpty(),
                 values(output, "pending_restart", "[\\w.]{1,63}"),
                 values(output, "stale_collation", "[\\p{L}\\w .\"@=-]{1,140}"),
                 detail(output, "rejected").orElse(null));
@@ -82,7 +84,10 @@ public record Administration(PostgresInstance target) {
 
     /** Until a request has changed the settings, a {@code CREATEDB} that the superuser has granted remains. */
     public void grantPrivileges(DatabaseSettings settings) throws IOException {
-        run("", "privileges", settings.revision() == 0 ? "INHERIT" : settings.allowCreateDatabase() ? "CREATEDB" : "NOCREATEDB");
+        run(
+                "",
+                "privileges",
+                settings.revision() == 0 ? "INHERIT" : settings.allowCreateDatabase() ? "CREATEDB" : "NOCREATEDB");
     }
 
     public DatabaseActivity activity() throws IOException {

@@ -62,7 +62,9 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
      * @param histories the history files, by timeline
      * @param target the setting that ends the recovery
      */
-    public void restore(Input baseBackup, Input wal, String target, long timeline, Map<Long, String> histories, String scrubSql) throws IOException {
+    public void restore(
+            Input baseBackup, Input wal, String target, long timeline, Map<Long, String> histories, String scrubSql)
+            throws IOException {
         text(LONG, baseBackup, "unpack");
         for (Map.Entry<Long, String> history : histories.entrySet()) {
             text(
@@ -191,7 +193,9 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     /** Returns a sentence that names what was left out. */
     public String importFrom(String importId, ImportSource source) throws IOException {
         String report = read(start(LONG, Input.NONE, source.variables(), "import", importId));
-        return report.substring(0, Math.min(report.length(), 4000)).replaceAll("\\p{Cc}", " ").strip();
+        return report.substring(0, Math.min(report.length(), 4000))
+                .replaceAll("\\p{Cc}", " ")
+                .strip();
     }
 
     private String text(Duration timeout, Input input, String... task) throws IOException {

@@ -89,8 +89,9 @@ public record Creation(
                 Apps.create(draft, project, Database.APP_PREFIX + name, "Runs the managed PostgreSQL database " + name);
         String appId = requireNonNull(app.appId());
         String envId = Envs.createProtected(draft, app, Database.ENV);
-        Release release =
-                services.apps().releases.create(draft, app, images, PostgresManifest.of(memoryBytes, diskBytes, settings.restarts()));
+        Release release = services.apps()
+                .releases
+                .create(draft, app, images, PostgresManifest.of(memoryBytes, diskBytes, settings.restarts()));
         services.databases()
                 .putKey(draft, id, DatabaseKey.generate(services.context().random()));
         Database.Spec spec = new Database.Spec(

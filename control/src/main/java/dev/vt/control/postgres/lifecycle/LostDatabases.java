@@ -82,7 +82,10 @@ public record LostDatabases(Services services) implements NodeData {
         // A base backup after the end of the window has data that the restored server lacks.
         edit.append(new DatabaseEvent.BackupsChanged(new Database.Backups(
                 Objects.requireNonNull(database.backups()).store(),
-                window.spans().stream().flatMap(span -> span.bases().stream()).distinct().toList())));
+                window.spans().stream()
+                        .flatMap(span -> span.bases().stream())
+                        .distinct()
+                        .toList())));
         if (database.replication().standby() != null) {
             edit.append(new DatabaseEvent.TopologyChanged(
                     database.topology().next(database.replication().withStandby(null), null, draft.now())));

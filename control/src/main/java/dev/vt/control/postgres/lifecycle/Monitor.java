@@ -171,7 +171,9 @@ final class Monitor {
                 observation.standby() == null ? null : observation.standby().problem(),
                 observation.detail(),
                 wal == null ? null : wal.restorePoint(),
-                observation.timelines().stream().map(Observation.Archived::unusable).toList(),
+                observation.timelines().stream()
+                        .map(Observation.Archived::unusable)
+                        .toList(),
                 observation.backupError());
     }
 }

@@ -107,7 +107,9 @@ final class StandbyWatch {
                     member,
                     (_, _) -> cutOff
                             ? "it cannot reach the primary"
-                            : report.error().or(() -> stuckPromotion(database, doing)).orElse(null));
+                            : report.error()
+                                    .or(() -> stuckPromotion(database, doing))
+                                    .orElse(null));
         } catch (IOException e) {
             // An instance that is not ready is reported for its app, if that lasts.
             boolean ready = services.readyInstance(database, member).isPresent();
@@ -160,7 +162,8 @@ final class StandbyWatch {
                         .isPresent()
                 && new Clusters(services.context().state()).require().featureLevel() >= READABLE_LEVEL) {
             services.change(id, (draft, current) -> {
-                if (current.phase() == Database.Phase.RUNNING && current.topology().equals(topology)) {
+                if (current.phase() == Database.Phase.RUNNING
+                        && current.topology().equals(topology)) {
                     Databases.edit(draft, current)
                             .update(new DatabaseEvent.TopologyChanged(topology.withReadableStandby()));
                 }

@@ -103,7 +103,10 @@ final class Upkeep {
             rejection = new DatabaseFindings.Rejection(found.rejected(), services.now());
         }
         return new DatabaseFindings(
-                restarting ? List.of() : found.pendingRestart(), found.staleCollations(), rejection, old.rejectedImage());
+                restarting ? List.of() : found.pendingRestart(),
+                found.staleCollations(),
+                rejection,
+                old.rejectedImage());
     }
 
     /** A standby receives the image first, so its primary is not interrupted. */
@@ -119,13 +122,15 @@ final class Upkeep {
         }
         for (String member : database.replication().members()) {
             Instance instance = services.readyInstance(database, member).orElse(null);
-            if (instance == null
-                    || !images(database, instance.releaseId()).equals(wanted)) {
+            if (instance == null || !images(database, instance.releaseId()).equals(wanted)) {
                 continue;
             }
             Optional<String> cause = new Administration(services.connect(database, member, abandoned)).whyUnusable();
             if (cause.isPresent()) {
-                revert(database, previous, "the upgrade to " + database.spec().image() + " was reverted: " + cause.get());
+                revert(
+                        database,
+                        previous,
+                        "the upgrade to " + database.spec().image() + " was reverted: " + cause.get());
                 return;
             }
         }
@@ -137,7 +142,12 @@ final class Upkeep {
 
     private void revert(Database database, ReleaseImages previous, String detail) {
         change(database, draft -> {
-            services.update(draft, database, previous, database.spec(), database.settings().restarts());
+            services.update(
+                    draft,
+                    database,
+                    previous,
+                    database.spec(),
+                    database.settings().restarts());
             DatabaseFindings findings = services.databases()
                     .findings(database.id())
                     .withRejectedImage(new DatabaseFindings.Rejection(detail, draft.now()));
@@ -150,11 +160,14 @@ final class Upkeep {
                 .filter(rotation -> database.clients().of(rotation.envId()).isPresent()
                         && services.now().isBefore(rotation.startedAt().plus(MAX_ROTATION))
                         && services.instances().live(rotation.envId()).stream()
-                                .anyMatch(instance -> !instance.row().createdAt().isAfter(rotation.startedAt())))
+                                .anyMatch(
+                                        instance -> !instance.row().createdAt().isAfter(rotation.startedAt())))
                 .toList();
         if (!needed.equals(database.rotations().running())) {
-            change(database, draft -> Databases.edit(draft, database)
-                    .append(new DatabaseEvent.RotationsChanged(new Database.Rotations(needed))));
+            change(
+                    database,
+                    draft -> Databases.edit(draft, database)
+                            .append(new DatabaseEvent.RotationsChanged(new Database.Rotations(needed))));
         }
     }
 

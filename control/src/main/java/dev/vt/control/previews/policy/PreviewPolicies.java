@@ -61,7 +61,9 @@ public final class PreviewPolicies extends ResourceQueries<PreviewPolicy> {
         for (PreviewPolicy policy : select("deleted_at IS NULL")) {
             PreviewPolicy.Settings old = policy.settings();
             PreviewPolicy.Fork fork = old.database();
-            if (fork != null && fork.sourceId().equals(fromId) && appIds.test(requireNonNull(policy.row().appId()))) {
+            if (fork != null
+                    && fork.sourceId().equals(fromId)
+                    && appIds.test(requireNonNull(policy.row().appId()))) {
                 PreviewPolicy.TYPE
                         .edit(draft, PreviewPolicyEvent.CODEC, policy)
                         .update(new PreviewPolicyEvent.Updated(new PreviewPolicy.Settings(

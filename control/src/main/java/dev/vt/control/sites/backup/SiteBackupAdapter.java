@@ -73,11 +73,11 @@ public final class SiteBackupAdapter implements BackupAdapter {
     public BackupSubject require(Call call) {
         SiteEnv env = envs.require(call);
         return subject(
-                env,
-                backups.schedules.defaults(env.orgId()),
-                backups.schedules.settings(env),
-                backups.queries.recent(List.of(env.id())).getOrDefault(env.id(), List.of()),
-                drills.of(env.id()))
+                        env,
+                        backups.schedules.defaults(env.orgId()),
+                        backups.schedules.settings(env),
+                        backups.queries.recent(List.of(env.id())).getOrDefault(env.id(), List.of()),
+                        drills.of(env.id()))
                 .without(new MissingBackups(state).lookup());
     }
 

@@ -28,7 +28,11 @@ public final class BackupPolicyFeature implements Feature {
     private final ResourceDirectory directory;
     private final UnaryOperator<List<BackupStatus>> withDatabases;
 
-    public BackupPolicyFeature(Mutations mutations, BackupOverview overview, ResourceDirectory directory, UnaryOperator<List<BackupStatus>> withDatabases) {
+    public BackupPolicyFeature(
+            Mutations mutations,
+            BackupOverview overview,
+            ResourceDirectory directory,
+            UnaryOperator<List<BackupStatus>> withDatabases) {
         this.mutations = mutations;
         this.overview = overview;
         this.directory = directory;

@@ -54,7 +54,8 @@ public record BackupSubject(
             return new BackupSubject(kind, id, name, owner, createdAt, settings, policy, actual, drills, idle, dueAt);
         }
         List<Attempt> later = backups.stream()
-                .filter(backup -> backup.status() == RunStatus.RUNNING || !backup.at().isBefore(since))
+                .filter(backup ->
+                        backup.status() == RunStatus.RUNNING || !backup.at().isBefore(since))
                 .toList();
         Instant due = BackupPlanner.dueAt(kind, id, policy, later, since).orElse(null);
         return new BackupSubject(kind, id, name, owner, createdAt, settings, policy, actual, drills, false, due);

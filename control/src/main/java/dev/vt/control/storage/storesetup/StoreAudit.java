@@ -88,7 +88,8 @@ final class StoreAudit implements Reconciler {
     List<ActiveProblem> problems() {
         Instant oldest = context.clock().instant().minus(ActiveProblem.FAILURE_SHOWN_FOR);
         return findings.lastLoss().stream()
-                .filter(loss -> loss.noticedAt().isAfter(oldest) && stores.names().contains(loss.store()))
+                .filter(loss ->
+                        loss.noticedAt().isAfter(oldest) && stores.names().contains(loss.store()))
                 .map(loss -> ActiveProblem.error(
                         "backup_store_lost_content",
                         Subject.CLUSTER,
@@ -152,7 +153,9 @@ final class StoreAudit implements Reconciler {
     }
 
     private static Map<Place, List<Catalog.Backup>> byPlace(List<Catalog.Subject> subjects) {
-        return subjects.stream().flatMap(subject -> subject.backups().stream()).collect(Collectors.groupingBy(Place::of));
+        return subjects.stream()
+                .flatMap(subject -> subject.backups().stream())
+                .collect(Collectors.groupingBy(Place::of));
     }
 
     private void list(String name, List<Place> places, Map<Place, Listing> listings) throws IOException {
@@ -170,7 +173,8 @@ final class StoreAudit implements Reconciler {
 
     private static OptionalInt count(ObjectStore objects, Place place) throws IOException {
         try {
-            return OptionalInt.of(objects.list(place.repository() + "/snapshots/").size());
+            return OptionalInt.of(
+                    objects.list(place.repository() + "/snapshots/").size());
         } catch (IOException e) {
             if (e.getCause() instanceof AccessDeniedException) {
                 return OptionalInt.empty();

@@ -23,13 +23,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The endpoint that creates the volumes of a release before the first deploy, so that they can be filled. Thread-safe. */
-record PreparationHandler(
-        Mutations mutations, Envs envs, Releases releases, DesiredReleases desired, Volumes volumes) {
+record PreparationHandler(Mutations mutations, Envs envs, Releases releases, DesiredReleases desired, Volumes volumes) {
     record Body(@Nullable String releaseId) {}
 
     Endpoint endpoint() {
         return Endpoint.post(
-                "volumes.prepare", "/v1/orgs/{org_id}/envs/{env_id}/volumes", Access.org("volumes:write"), this::prepare);
+                "volumes.prepare",
+                "/v1/orgs/{org_id}/envs/{env_id}/volumes",
+                Access.org("volumes:write"),
+                this::prepare);
     }
 
     private Reply prepare(Call call) {

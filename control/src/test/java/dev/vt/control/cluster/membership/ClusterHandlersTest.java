@@ -45,24 +45,30 @@ class ClusterHandlersTest {
 
     @Test
     void aServerThatLeavesDirectModeRecordsItsAddressesOnce() {
-var store = server.control().store();
-Servers servers = new Servers(store);
-Servers.Server before = servers.live().getFirst();
-assertThat(before.addresses()).isEmpty();
-List<String> addresses = List.of("https://192.0.2.1:8440", "grpc://192.0.2.1:8441", "raft://192.0.2.1:8442");
-Clock clock = Clock.fixed(server.now(), ZoneOffset.UTC);
-AddressAnnouncer announcer = new AddressAnnouncer(new LeaderTerm.Self(before.id(), before.name(), addresses, "0"), store, new Clusters(store), servers, clock, Ids.uuidV7(clock, new SecureRandom()));
+        var store = server.control().store();
+        Servers servers = new Servers(store);
+        Servers.Server before = servers.live().getFirst();
+        assertThat(before.addresses()).isEmpty();
+        List<String> addresses = List.of("https://192.0.2.1:8440", "grpc://192.0.2.1:8441", "raft://192.0.2.1:8442");
+        Clock clock = Clock.fixed(server.now(), ZoneOffset.UTC);
+        AddressAnnouncer announcer = new AddressAnnouncer(
+                new LeaderTerm.Self(before.id(), before.name(), addresses, "0"),
+                store,
+                new Clusters(store),
+                servers,
+                clock,
+                Ids.uuidV7(clock, new SecureRandom()));
 
-assertThat(announcer.announce()).isTrue();
-assertThat(announcer.announce()).isTrue();
+        assertThat(announcer.announce()).isTrue();
+        assertThat(announcer.announce()).isTrue();
 
-Servers.Server after = servers.live().getFirst();
-assertThat(after.addresses().map(ServerAddresses::wire)).contains(addresses);
-assertThat(after.version()).isEqualTo(before.version() + 1);
-}
+        Servers.Server after = servers.live().getFirst();
+        assertThat(after.addresses().map(ServerAddresses::wire)).contains(addresses);
+        assertThat(after.version()).isEqualTo(before.version() + 1);
+    }
 
-@Test
-void aRestartIsANewEpochOfTheSameCluster() {
+    @Test
+    void aRestartIsANewEpochOfTheSameCluster() {
         JsonNode before = operator.get("/v1/cluster").json();
 
         server.restart();

@@ -56,7 +56,10 @@ class ClusterChecksTest {
 
     @Test
     void aHealthyClusterHasNoFindings() {
-        assertThat(check(3, new ClusterChecks.BackupFacts(true, List.of(), Optional.empty(), false), node(Health.ONLINE, "2")))
+        assertThat(check(
+                        3,
+                        new ClusterChecks.BackupFacts(true, List.of(), Optional.empty(), false),
+                        node(Health.ONLINE, "2")))
                 .isEmpty();
     }
 
@@ -159,12 +162,15 @@ class ClusterChecksTest {
 
     @Test
     void aStoreOnTheServersMachineIsNotOk() {
-assertThat(check(3, new ClusterChecks.BackupFacts(true, List.of(), Optional.of("local"), true), node(Health.ONLINE, "2")))
-.containsExactly("WARN backups: vt backups setup s3:https://HOST/BUCKET");
-}
+        assertThat(check(
+                        3,
+                        new ClusterChecks.BackupFacts(true, List.of(), Optional.of("local"), true),
+                        node(Health.ONLINE, "2")))
+                .containsExactly("WARN backups: vt backups setup s3:https://HOST/BUCKET");
+    }
 
-@Test
-void eachFindingHasAFix() {
+    @Test
+    void eachFindingHasAFix() {
         assertThat(check(
                         4,
                         new ClusterChecks.BackupFacts(false, List.of(), Optional.empty(), false),

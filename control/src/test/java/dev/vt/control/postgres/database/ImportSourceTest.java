@@ -16,8 +16,7 @@ class ImportSourceTest {
                 .isEqualTo(server("db.example.com", 6543, "u", "p@ss+w", "shop", "require"));
         assertThat(ImportSource.parse("postgresql://u:a@b:c@[fd00::1]"))
                 .isEqualTo(server("fd00::1", 5432, "u", "a@b:c", "u", "prefer"));
-        assertThat(ImportSource.parse("postgres://u@my_db/"))
-                .isEqualTo(server("my_db", 5432, "u", "", "u", "prefer"));
+        assertThat(ImportSource.parse("postgres://u@my_db/")).isEqualTo(server("my_db", 5432, "u", "", "u", "prefer"));
     }
 
     private static ImportSource server(String host, int port, String user, String password, String name, String ssl) {
@@ -29,7 +28,8 @@ class ImportSourceTest {
     void theUrlOfNeonIsAcceptedAsItsDashboardShowsIt(String form) {
         String url = "postgresql://u:p@ep-1.example.com/neondb?sslmode=require&channel_binding=require"
                 + "&options=endpoint%3Dep-1";
-        assertThat(ImportSource.parse(form.replace("URL=", "X=").replace("URL", url)).variables())
+        assertThat(ImportSource.parse(form.replace("URL=", "X=").replace("URL", url))
+                        .variables())
                 .containsEntry("SOURCE_DATABASE", "neondb")
                 .containsEntry("SOURCE_SSLMODE", "require")
                 .containsEntry("SOURCE_CHANNEL_BINDING", "require")

@@ -88,10 +88,14 @@ class FailoverPlannerTest {
     void aPromotionIsRevertedOnlyIfTheNewPrimaryCannotHaveCommitted() {
         Replication promoting = IN_SYNC.promoted();
         Member stopped = new Member(
-                new MemberReport(promoting, Set.of(Fact.STOPPED), Duration.ofMinutes(1), Duration.ZERO, null), false, false, true);
+                new MemberReport(promoting, Set.of(Fact.STOPPED), Duration.ofMinutes(1), Duration.ZERO, null),
+                false,
+                false,
+                true);
         assertThat(next(promoting, SILENT, stopped).primary()).isEqualTo("a");
         assertThat(next(promoting, member(promoting, 0), stopped)).isEqualTo(promoting);
-        assertThat(next(promoting, new Member(null, false, false, false), stopped)).isEqualTo(promoting);
+        assertThat(next(promoting, new Member(null, false, false, false), stopped))
+                .isEqualTo(promoting);
     }
 
     @Test

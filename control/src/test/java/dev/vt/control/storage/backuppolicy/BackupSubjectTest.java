@@ -17,13 +17,24 @@ class BackupSubjectTest {
     @ParameterizedTest
     @EnumSource(names = {"VOLUME", "VM", "SITE"})
     void aLostBackupIsNotClaimedAndAnotherIsDueEvenForAStoppedVm(BackupKind kind) {
-        BackupPolicy daily = BackupPolicy.defaults(ClusterConfig.DEFAULT.backup()).with(PolicySettings.NONE.withEvery(86_400));
+        BackupPolicy daily =
+                BackupPolicy.defaults(ClusterConfig.DEFAULT.backup()).with(PolicySettings.NONE.withEvery(86_400));
         Attempt lost = new Attempt("bak_1", RunStatus.SUCCEEDED, NOW.minusSeconds(60), true, null);
         BackupSubject subject = new BackupSubject(
-                kind, "id", "name", Owner.NONE, NOW, PolicySettings.NONE, daily, List.of(lost), List.of(), kind == BackupKind.VM, null);
+                kind,
+                "id",
+                "name",
+                Owner.NONE,
+                NOW,
+                PolicySettings.NONE,
+                daily,
+                List.of(lost),
+                List.of(),
+                kind == BackupKind.VM,
+                null);
 
-        BackupStatus status =
-                BackupStatus.of(subject.without(_ -> new MissingBackups.Content(List.of(), List.of("bak_1"), NOW)), true, NOW);
+        BackupStatus status = BackupStatus.of(
+                subject.without(_ -> new MissingBackups.Content(List.of(), List.of("bak_1"), NOW)), true, NOW);
 
         assertThat(status.lastBackup()).isNull();
         assertThat(status.nextBackupAt()).isEqualTo(NOW);

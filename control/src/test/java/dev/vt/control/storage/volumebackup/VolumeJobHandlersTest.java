@@ -327,7 +327,11 @@ class VolumeJobHandlersTest {
                 .putArray("stores")
                 .add("main=dir:" + store);
         // Each change of the configuration starts a check.
-        assertThat(server.operator().ifMatch(audits++).put("/v1/cluster/config", body).code()).isEmpty();
+        assertThat(server.operator()
+                        .ifMatch(audits++)
+                        .put("/v1/cluster/config", body)
+                        .code())
+                .isEmpty();
     }
 
     private JsonNode status() {
@@ -355,7 +359,9 @@ class VolumeJobHandlersTest {
         assertThat(server.operator().get("/v1/problems").toString()).contains("backup_store_lost_content");
         audit(store);
         await("started", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
-        String second = get("/volumes/" + volume + "/backups").path("items").valueStream()
+        String second = get("/volumes/" + volume + "/backups")
+                .path("items")
+                .valueStream()
                 .map(item -> item.path("id").asText())
                 .filter(id -> !id.equals(first.id()))
                 .findFirst()
@@ -395,7 +401,8 @@ class VolumeJobHandlersTest {
         ObjectNode release = Json.object().put("release_id", shop.released("web", manifest));
         String own = "/volumes?env_id=" + shop.envId();
         for (int i = 0; i < 2; i++) {
-            assertThat(shop.client().post(shop.env() + "/volumes", release).status()).isEqualTo(200);
+            assertThat(shop.client().post(shop.env() + "/volumes", release).status())
+                    .isEqualTo(200);
         }
         await("created", () -> get(own).at("/items/0/status").asText().equals("available"));
         String upload = shop.org() + "/volumes/" + get(own).at("/items/0/id").asText() + "/upload";
