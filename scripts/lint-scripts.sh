@@ -23,7 +23,7 @@ else
   pyflakes3 "${python[@]}"
 fi
 # Tests need no types.
-mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -Ev '^(sites|scripts)/tests/')
+mapfile -t typed < <(printf '%s\n' "${python[@]}" | grep -Ev '^((sites|scripts)/tests|e2e/postgres/clients)/')
 /usr/bin/mypy --strict --config-file scripts/mypy.ini --cache-dir guest/build/mypy --no-error-summary "${typed[@]}"
 
 # Debian 13 has no PHP_CodeSniffer, so every system unpacks Debian 12's.

@@ -20,7 +20,7 @@ step_roles() {
   show 0 postgres rotate main --app web "${waiting[@]}"
   expect_within 180 api_has main '.attachments[0] | .ready and (.rotating | not)'
   show 0 secrets rollback --to 1 --app web --yes
-  expect_within 60 prints '^passed$' with_input "$(<e2e/postgres/roles.py)" operator exec --app web --process web -- python3 -
+  expect_within 60 prints '^passed$' with_input "$(<e2e/postgres/clients/roles.py)" operator exec --app web --process web -- python3 -
   show 0 postgres activity main
   expect_text "$work/all" 'slowest queries$'
   expect_text "$work/all" 'public.visits'
