@@ -19,7 +19,7 @@ source e2e/postgres/faults.sh
 source e2e/postgres/changes.sh
 source e2e/postgres/hosted.sh
 
-all_steps() { printf '%s\n' up create writer switchover resize console no_alerts faults no_servers restore forced remove; }
+all_steps() { printf '%s\n' up hosted_image create hosted_import writer switchover resize console no_alerts faults no_servers restore changes restore_changes hosted_clients forced remove; }
 
 field() { api "$(cat "$home/database")" | jq -er "$1"; }
 is() { field "$1" >/dev/null; }
