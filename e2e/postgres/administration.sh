@@ -36,7 +36,9 @@ step_other_user() {
   cp -a "$home/postgres17" "$image"
   printf '%s\n' root:x:0:0::/root:/bin/sh postgres:x:70:70::/tmp:/bin/sh >"$home/passwd"
   chmod 644 "$home/passwd"
-  umoci insert --image "$image:1" "$home/passwd" /etc/passwd
+  # The layers of umoci insert lack the padding that ends a tar archive.
+  tar -C "$home" --transform s,^,etc/, -cf "$home/passwd.tar" passwd
+  umoci raw add-layer --image "$image:1" "$home/passwd.tar"
   operator image push "$image" "$registry/dev/postgres17:other-user" >>"$home/images.log" 2>&1
   expect_refusal 9 'has the id 70' operator postgres upgrade main --image "$registry/dev/postgres17:other-user" "${waiting[@]}"
   expect_equal "$(sql main 'SELECT count(*) FROM visits')" 1 "the rows after the reverted upgrade"
