@@ -20,6 +20,11 @@ import java.util.stream.Stream;
 
 /** Derives the checks from what one server knows. Pure. */
 final class ClusterChecks {
+    /** Raises no problem or alert: the operator chose the store, and the overview has its own notice. */
+    static final Check STORE_ON_MACHINE = Check.warn(
+            "backups",
+            "the backup store is on the server's machine, and would be lost with it",
+            "vt backups setup s3:https://HOST/BUCKET");
 
     private static final int MIN_VOTERS = 3;
 
@@ -289,10 +294,7 @@ final class ClusterChecks {
     private static List<Check> backups(Facts facts) {
         BackupFacts backups = facts.backups();
         if (backups.storeOnMachine() && backups.problems().isEmpty()) {
-            return List.of(Check.warn(
-                    "backups",
-                    "the backup store is on the server's machine, and would be lost with it",
-                    "vt backups setup s3:https://HOST/BUCKET"));
+            return List.of(STORE_ON_MACHINE);
         }
         if (backups.current() || !backups.problems().isEmpty()) {
             List<Check> found = backups.problems().stream()

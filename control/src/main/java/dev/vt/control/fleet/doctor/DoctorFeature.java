@@ -82,6 +82,7 @@ public final class DoctorFeature implements Feature {
                 "servers, nodes and their disks",
                 Access.operator("cluster:read"),
                 () -> ClusterChecks.of(facts()).stream()
+                        .filter(check -> !check.equals(ClusterChecks.STORE_ON_MACHINE))
                         .flatMap(check -> check.problem().stream())
                         .toList()));
     }
