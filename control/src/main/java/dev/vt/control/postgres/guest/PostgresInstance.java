@@ -29,8 +29,9 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     /** The time limit of a task whose duration depends on the amount of data. */
     public static final Duration LONG = Duration.ofHours(12);
 
-    private static final String TASKS = PostgresManifest.script("settings.sh") + PostgresManifest.script("tasks.sh");
-    private static final String TASKS_WITH_SCRUB = PostgresManifest.script("scrub.sh") + TASKS;
+    /** Each member of a pair receives this every second. */
+private static final String TASKS = PostgresManifest.compact(PostgresManifest.script("tasks.sh"));
+    private static final String STAGING_TASKS = PostgresManifest.script("settings.sh") + PostgresManifest.script("staging.sh") + TASKS;
     private static final Duration SHORT = Duration.ofMinutes(2);
     private static final Duration ASSIGN = Duration.ofSeconds(10);
     private static final int WAL_PAGE_BYTES = 8192;
@@ -215,7 +216,8 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     private InputStream start(Duration timeout, Input input, Map<String, String> variables, String... task)
             throws IOException {
         String script = switch (task[0]) {
-            case "scrub" -> TASKS_WITH_SCRUB;
+            case "initialize", "load", "unpack", "put_history", "replay", "publish" -> STAGING_TASKS;
+case "scrub" -> PostgresManifest.script("scrub.sh") + STAGING_TASKS;
             case "import" ->
                 "import_awk='" + PostgresManifest.script("import.awk") + "'\n" + PostgresManifest.script("import.sh")
                         + TASKS;

@@ -94,7 +94,7 @@ public final class PostgresManifest {
     }
 
     /** Removes indentation and comment lines, because a manifest has at most 64 KiB and contains each script three times. */
-    private static String compact(String text) {
+    static String compact(String text) {
         return text.replaceAll("(?m)^ *(# .*\n)?", "");
     }
 

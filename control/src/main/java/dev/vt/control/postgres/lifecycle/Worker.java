@@ -136,6 +136,7 @@ final class Worker {
 
     private Duration observe(Database database) throws IOException {
         boolean current = converge(database);
+        upkeep.revertUnusableImage(database, abandoned(database));
         PostgresInstance instance = services.connect(database, abandoned(database));
         if (database.isDrill()) {
             instance.status();

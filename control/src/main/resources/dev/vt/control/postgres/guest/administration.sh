@@ -18,7 +18,7 @@ reload() {
 
 task_unusable() { [ ! -e "$PGHOST/unusable" ] || echo "unusable $(cat "$PGHOST/unusable")"; }
 
-# Reads the settings for a data directory that tasks.sh is about to create.
+# Reads the settings for a data directory that staging.sh is about to create.
 task_stage_settings() { replace_file "$volume/settings.initial" "$(cat)"; }
 
 # settings REVISION: reads a request for check_settings, applies it unless the server has this revision, and reports the result.

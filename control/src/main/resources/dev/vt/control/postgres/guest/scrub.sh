@@ -1,5 +1,5 @@
 #!/bin/sh
-# The task that scrubs a restored copy. The leader sends this text in front of tasks.sh, whose functions and variables it uses.
+# The task that scrubs a restored copy. The leader sends this text in front of staging.sh and tasks.sh, whose functions and variables it uses.
 # shellcheck disable=SC2154
 
 # Reads the scrub script, runs it, and removes the other copies of the values that it has replaced.
