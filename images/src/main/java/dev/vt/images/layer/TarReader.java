@@ -59,7 +59,14 @@ public final class TarReader {
      */
     public @Nullable TarEntry next() throws IOException {
         skip(skipBeforeNext);
-        skipBeforeNext = 0;
+skipBeforeNext = 0;
+// The layers of umoci end with the content of their last file, and Docker accepts them.
+int padding = (int) (padded(position) - position);
+if (padding > 0) {
+if (in.read() < 0) { return null; }
+position++;
+skip(padding - 1L);
+}
         Extended extended = new Extended();
         while (readBlock()) {
             if (isZero()) {
@@ -116,7 +123,7 @@ public final class TarReader {
             throw invalid("an entry's size is out of range");
         }
         // Only the content of files is used, but the format allows other entries to have content too.
-        skipBeforeNext = hasContent ? padded(size) : 0;
+        skipBeforeNext = hasContent ? size : 0;
         String link = extended.link == null ? field(157, 100) : extended.link;
         return new TarEntry(
                 type,
