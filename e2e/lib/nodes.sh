@@ -127,9 +127,21 @@ show() {
 start_server() {
   role server 1 server run --data-dir "$home/server" --listen '[::]:8440' --grpc-listen '[fd99::1]:8441' "${server_flags[@]}"
 }
+# QEMU 7.2 translates a program again whenever it is loaded at another address, which makes each start several times slower.
+# Journeys whose guests start many programs set VT_E2E_ASLR=off.
+agent_bundle() {
+  local copy=$home/bundle-without-aslr/vtk-test
+  if [ "${VT_E2E_ASLR:-}" != off ]; then readlink -f "$bundle_link"; return; fi
+  if [ ! -d "$copy" ]; then
+    mkdir -p "${copy%/*}"
+    cp -rL "$bundle_link" "$copy"
+    jq '.name = "vtk-test" | .command_line.tcg += " norandmaps"' "$bundle_link/bundle.json" >"$copy/bundle.json"
+  fi
+  echo "$copy"
+}
 start_agent() {
   VT_JAVA_OPTIONS=${agent_java_options-${VT_JAVA_OPTIONS-}} \
-    role "agent-$1" "$1" agent run --data-dir "$home/agent-$1" --run-dir "$run/$1" --kernel-bundle "$(readlink -f $bundle_link)" \
+    role "agent-$1" "$1" agent run --data-dir "$home/agent-$1" --run-dir "$run/$1" --kernel-bundle "$(agent_bundle)" \
     --server '[fd99::1]:8441' --allow-emulation --overlay-device "vtw$tag$1" "${agent_flags[@]}"
 }
 start_edge() {

@@ -30,7 +30,7 @@ task_sql() {
 
 # Prints one line per fact.
 task_status() {
-  pg_isready -q -U postgres || fail "PostgreSQL is starting or stopping"
+  pg_isready -q -U postgres -t 20 || fail "PostgreSQL is starting or stopping"
   if grep -qs ',promoting,' "$PGHOST/applied"; then fail "the standby is taking over"; fi
   [ -e "$volume/archiving" ] || echo 'discards_wal true'
   if [ ! -e "$volume/reserve" ]; then
