@@ -18,7 +18,10 @@ public final class FailoverPlanner {
     /** Short enough to release the primary before its lease ends. */
     private static final Duration STANDBY_LOST_AFTER = Duration.ofSeconds(5);
 
-    private static final Duration PRIMARY_LOST_AFTER = Duration.ofSeconds(6);
+    /** The pings of a busy primary are slow, which is no reason to give up a standby that still reaches it. */
+private static final Duration CONNECTED_STANDBY_LOST_AFTER = Duration.ofSeconds(9);
+
+private static final Duration PRIMARY_LOST_AFTER = Duration.ofSeconds(6);
     /** A restart in place is preferred, because a failover leaves no standby until the old primary is rewound. */
     private static final Duration RESTART_WITHIN = Duration.ofSeconds(20);
 
@@ -117,7 +120,7 @@ public final class FailoverPlanner {
         boolean close = holds(
                 primary,
                 report -> report.is(Fact.CONTACTED)
-                        && !hasLostStandby(report)
+                        && report.peerSilentFor().compareTo(STANDBY_LOST_AFTER) < 0
                         && report.lagBytes() != null
                         && report.lagBytes() < MAX_LAG_TO_SYNC);
         return when(close && is(standby, Fact.FOLLOWING) && !standby.outdated(), Stage.SYNCING);
@@ -125,14 +128,15 @@ public final class FailoverPlanner {
 
     /** Lets the primary commit alone. The standby cannot take over afterwards, so this needs a primary that answers. */
     private Optional<Step> release() {
-        if (holds(primary, FailoverPlanner::hasLostStandby)) {
+        if (holds(primary, this::hasLostStandby)) {
             return Optional.of(new Step(state.in(Stage.CATCHING_UP), "the primary lost contact with the standby"));
         }
         return when(standby.outdated() && is(primary, Fact.SERVING), Stage.CATCHING_UP);
     }
 
-    private static boolean hasLostStandby(MemberReport report) {
-        return report.peerSilentFor().compareTo(STANDBY_LOST_AFTER) >= 0
+    private boolean hasLostStandby(MemberReport report) {
+boolean connected = standby.report() instanceof MemberReport other && other.is(Fact.FOLLOWING) && other.peerSilentFor().compareTo(STANDBY_LOST_AFTER) < 0;
+        return report.peerSilentFor().compareTo(connected ? CONNECTED_STANDBY_LOST_AFTER : STANDBY_LOST_AFTER) >= 0
                 || (report.is(Fact.SERVING) && report.lagBytes() == null);
     }
 
