@@ -102,6 +102,7 @@ schema_version = "v1"
 command = ["python3", "/srv/ledger.py"]
 resources.memory = "128Mi"
 secrets.env = true
+vars.PAUSE_SECONDS = "$(if in_vms; then echo 0.25; else echo 0.05; fi)"
 placement.require = ["zone=app"]
 files = [{ path = "/srv/ledger.py", content = $(jq -Rs . e2e/postgres/ledger.py) }]
 TOML

@@ -27,8 +27,11 @@ await_primary() {
   resumed=$EPOCHREALTIME
 }
 
+# An emulated primary can be slow enough to lose its standby for a moment. vt then refuses a switchover, and does not fail over.
+switch_when_in_sync() { expect_within 400 request_switchover "$(cat "$home/database")"; }
+
 change_switchover() {
-  request_switchover "$(cat "$home/database")"
+  switch_when_in_sync
   await_primary "$standby"
 }
 
@@ -41,7 +44,7 @@ change_failover() {
 # The old primary returns automatically. A promotion takes only seconds, so an attempt can come too late.
 change_killed_promotion() {
   for _ in 1 2 3; do
-    request_switchover "$(cat "$home/database")"
+    switch_when_in_sync
     max_pause_tenths=1 expect_within 120 is ".node == \"node-$standby\""
     power_off "$standby"
     if await 90 is ".node == \"node-$primary\""; then

@@ -44,7 +44,7 @@ def main() -> None:
                 for number in numbers:
                     connection.cursor().execute("INSERT INTO ledger VALUES (%s)", (number,))
                     ledger.write(f"{number} {time.time():.3f}\n")
-                    time.sleep(0.05)
+                    time.sleep(float(os.environ.get("PAUSE_SECONDS", "0.05")))
             time.sleep(0.3)
 
 
