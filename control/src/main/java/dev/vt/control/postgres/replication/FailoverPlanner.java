@@ -142,7 +142,9 @@ boolean connected = standby.report() instanceof MemberReport other && other.is(F
 
     /** A primary that the standby still reaches is left alone, so a restart of its agent causes no failover. */
     private Optional<Step> failOver() {
-        Duration patience = primary.restarting() || primary.report() != null ? RESTART_WITHIN : PRIMARY_LOST_AFTER;
+        // During a switchover, the primary refuses pings while it writes its last checkpoint.
+boolean expected = state.stage() == Stage.SWITCHING || primary.restarting() || primary.report() != null;
+Duration patience = expected ? RESTART_WITHIN : PRIMARY_LOST_AFTER;
         boolean lost = !is(primary, Fact.SERVING)
                 && holds(
                         standby,

@@ -88,6 +88,13 @@ assertThat(next(IN_SYNC, member(IN_SYNC, 9, Fact.SERVING), connected)).isEqualTo
 }
 
 @Test
+void aLateReportDoesNotTurnASwitchoverIntoAFailover() {
+Replication switching = IN_SYNC.in(Stage.SWITCHING);
+assertThat(next(switching, SILENT, member(switching, 10, Fact.FOLLOWING))).isEqualTo(switching);
+assertThat(next(switching, SILENT, member(switching, 20, Fact.FOLLOWING)).stage()).isEqualTo(Stage.FAILING_OVER);
+}
+
+@Test
 void anUpdateRestartsTheStandbyBeforeItSwitchesOver() {
         Member primary = outdated(member(IN_SYNC, 0, Fact.SERVING));
         Member standby = member(IN_SYNC, 0, Fact.FOLLOWING);
