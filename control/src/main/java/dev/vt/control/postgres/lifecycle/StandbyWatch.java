@@ -33,7 +33,10 @@ final class StandbyWatch {
     private static final Logger log = LoggerFactory.getLogger(StandbyWatch.class);
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration REPORT_VALID_FOR = Duration.ofSeconds(6);
-    /** Long enough for a reboot, after which the standby needs no new copy. */
+    /** A new primary is busy. One late answer must not revert its promotion, because that costs a copy of all data. */
+private static final Duration PROMOTION_REPORT_VALID_FOR = Duration.ofSeconds(20);
+
+/** Long enough for a reboot, after which the standby needs no new copy. */
     private static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
 
     private static final Duration SLOW_PROMOTION = Duration.ofMinutes(1);
@@ -133,8 +136,12 @@ final class StandbyWatch {
     }
 
     private Optional<Answer> recent(String member) {
+return answerWithin(member, REPORT_VALID_FOR);
+}
+
+private Optional<Answer> answerWithin(String member, Duration age) {
         return Optional.ofNullable(answers.get(member))
-                .filter(answer -> services.now().isBefore(answer.at().plus(REPORT_VALID_FOR)));
+                .filter(answer -> services.now().isBefore(answer.at().plus(age)));
     }
 
     private synchronized void decide() {
@@ -172,11 +179,12 @@ final class StandbyWatch {
     }
 
     private FailoverPlanner.Member member(Database database, Members members, String name) {
-        return new FailoverPlanner.Member(
-                recent(name).map(Answer::report).orElse(null),
+        boolean promoting = database.replication().stage() == Replication.Stage.PROMOTING;
+return new FailoverPlanner.Member(
+                answerWithin(name, promoting ? PROMOTION_REPORT_VALID_FOR : REPORT_VALID_FOR).map(Answer::report).orElse(null),
                 members.isOutdated(name),
                 services.readyInstance(database, name).isEmpty(),
-                database.replication().stage() == Replication.Stage.PROMOTING && members.isGated(name));
+                promoting && members.isGated(name));
     }
 
     private boolean isLost(Members members, String standby) {
