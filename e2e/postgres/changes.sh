@@ -83,6 +83,8 @@ step_changes() {
 step_restore_changes() {
   local times time
   expect_no_gap
+  # Two cores cannot emulate a third member.
+  is '.standby | not' || expect_exit 0 operator postgres standby remove main --yes "${waiting[@]}"
   times=$(awk 'NR == 1 || NR == 8 { print $1 } NR == 4 || NR == 10 { print $2 }' "$home/changes")
   for time in $times; do
     [ -e "$home/restored-$time" ] || expect_restored "$time"
