@@ -52,10 +52,13 @@ expect_pause() {
   [ "${pause%.*}" -lt "$2" ] || fail "the limit is $2 s"
 }
 
+read_stored() { sql "$1" 'SELECT n FROM ledger ORDER BY n' >"$work/stored"; }
+
 # expect_commits DATABASE [TIME]: it has every commit that was acknowledged by then.
 expect_commits() {
   awk -v time="${2:-$EPOCHREALTIME}" '$2 < time { print $1 }' "$(ledger)" >"$work/acknowledged"
-  sql "$1" 'SELECT n FROM ledger ORDER BY n' >"$work/stored"
+  # An emulated primary can stall for long enough to cause a failover.
+  if in_vms; then expect_within 180 read_stored "$1"; else read_stored "$1"; fi
   [ -s "$work/acknowledged" ] || fail "the app has committed nothing"
   comm -23 "$work/acknowledged" "$work/stored" >"$work/lost"
   expect_equal "$(wc -l <"$work/lost")" 0 "the lost commits"
