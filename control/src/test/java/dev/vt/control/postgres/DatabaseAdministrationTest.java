@@ -236,21 +236,21 @@ class DatabaseAdministrationTest extends RunningPostgres17 {
 
     @Test
     void anUpgradeToAnImageThatCannotBePulledIsReverted() {
-server.images().putPostgres("registry.test/postgres:17", 17);
-server.images().putPostgres("registry.test/postgres:17-damaged", 17);
-String main = create("main");
-String before = instance(main);
-node.startsInstancesAs("booting");
-shop.client().post(main + "/upgrade", Json.object().put("image", "registry.test/postgres:17-damaged"));
-await(main, _ -> !node.running().isEmpty() && !node.running().contains(before));
-node.fail(node.running().getFirst(), "image_pull_failed");
-JsonNode reverted = await(main, database -> database.has("upgrade_error"));
-assertThat(reverted.path("upgrade_error").asText()).contains("17-damaged was reverted", "image_pull_failed");
-assertThat(get(main).path("image").asText()).isEqualTo("registry.test/postgres:17");
-}
+        server.images().putPostgres("registry.test/postgres:17", 17);
+        server.images().putPostgres("registry.test/postgres:17-damaged", 17);
+        String main = create("main");
+        String before = instance(main);
+        node.startsInstancesAs("booting");
+        shop.client().post(main + "/upgrade", Json.object().put("image", "registry.test/postgres:17-damaged"));
+        await(main, _ -> !node.running().isEmpty() && !node.running().contains(before));
+        node.fail(node.running().getFirst(), "image_pull_failed");
+        JsonNode reverted = await(main, database -> database.has("upgrade_error"));
+        assertThat(reverted.path("upgrade_error").asText()).contains("17-damaged was reverted", "image_pull_failed");
+        assertThat(get(main).path("image").asText()).isEqualTo("registry.test/postgres:17");
+    }
 
-@Test
-void anUpgradeToAnUnusableImageIsReverted() throws Exception {
+    @Test
+    void anUpgradeToAnUnusableImageIsReverted() throws Exception {
         server.images().putPostgres("registry.test/postgres:17", 17);
         server.images().putPostgres("registry.test/postgres:17-alpine", 17);
         String main = create("main");

@@ -142,13 +142,19 @@ final class LocalNode {
         other.pairing = Map.of("PEER_PORT", Integer.toString(firstPort));
     }
 
-    void startsInstancesAs(String status) { node.startsInstancesAs(status); }
+    void startsInstancesAs(String status) {
+        node.startsInstancesAs(status);
+    }
 
-void fail(String instanceId, String reason) { node.report(instanceId, "failed", reason); }
+    void fail(String instanceId, String reason) {
+        node.report(instanceId, "failed", reason);
+    }
 
-List<String> running() { return node.running(); }
+    List<String> running() {
+        return node.running();
+    }
 
-/** Returns the instance that was started first. */
+    /** Returns the instance that was started first. */
     synchronized String first() {
         return servers.keySet().iterator().next();
     }

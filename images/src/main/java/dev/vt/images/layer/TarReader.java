@@ -59,14 +59,16 @@ public final class TarReader {
      */
     public @Nullable TarEntry next() throws IOException {
         skip(skipBeforeNext);
-skipBeforeNext = 0;
-// The layers of umoci end with the content of their last file, and Docker accepts them.
-int padding = (int) (padded(position) - position);
-if (padding > 0) {
-if (in.read() < 0) { return null; }
-position++;
-skip(padding - 1L);
-}
+        skipBeforeNext = 0;
+        // The layers of umoci end with the content of their last file, and Docker accepts them.
+        int padding = (int) (padded(position) - position);
+        if (padding > 0) {
+            if (in.read() < 0) {
+                return null;
+            }
+            position++;
+            skip(padding - 1L);
+        }
         Extended extended = new Extended();
         while (readBlock()) {
             if (isZero()) {

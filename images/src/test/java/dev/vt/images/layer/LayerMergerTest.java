@@ -247,13 +247,14 @@ class LayerMergerTest {
 
     @Test
     void aLayerMayEndWithoutPadding() throws Exception {
-TestLayers.Builder layer = layer().file("a", "content");
-byte[] unpadded = Arrays.copyOf(layer.tar(), 512 + "content".length());
-assertThat(TestLayers.listing(TestLayers.flat(directory, ImageLimits.DEFAULT, List.of(unpadded)))).isEqualTo(merge(layer().file("a", "content")));
-}
+        TestLayers.Builder layer = layer().file("a", "content");
+        byte[] unpadded = Arrays.copyOf(layer.tar(), 512 + "content".length());
+        assertThat(TestLayers.listing(TestLayers.flat(directory, ImageLimits.DEFAULT, List.of(unpadded))))
+                .isEqualTo(merge(layer().file("a", "content")));
+    }
 
-@Test
-void truncatedAndCorruptStreamsAreRefused() throws Exception {
+    @Test
+    void truncatedAndCorruptStreamsAreRefused() throws Exception {
         byte[] tar = layer().file("a", "content").file("b", "content").tar();
         for (int length = 1; length < 2048; length += 100) {
             assertFails(ImageFailure.LAYER_INVALID, Arrays.copyOf(tar, length));

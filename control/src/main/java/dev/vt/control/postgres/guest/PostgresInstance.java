@@ -30,8 +30,10 @@ public record PostgresInstance(InstanceCommands commands, Instance instance, Boo
     public static final Duration LONG = Duration.ofHours(12);
 
     /** Each member of a pair receives this every second. */
-private static final String TASKS = PostgresManifest.compact(PostgresManifest.script("tasks.sh"));
-    private static final String STAGING_TASKS = PostgresManifest.script("settings.sh") + PostgresManifest.script("staging.sh") + TASKS;
+    private static final String TASKS = PostgresManifest.compact(PostgresManifest.script("tasks.sh"));
+
+    private static final String STAGING_TASKS =
+            PostgresManifest.script("settings.sh") + PostgresManifest.script("staging.sh") + TASKS;
     private static final Duration SHORT = Duration.ofMinutes(2);
     private static final Duration ASSIGN = Duration.ofSeconds(10);
     private static final int WAL_PAGE_BYTES = 8192;
@@ -217,7 +219,7 @@ private static final String TASKS = PostgresManifest.compact(PostgresManifest.sc
             throws IOException {
         String script = switch (task[0]) {
             case "initialize", "load", "unpack", "put_history", "replay", "publish" -> STAGING_TASKS;
-case "scrub" -> PostgresManifest.script("scrub.sh") + STAGING_TASKS;
+            case "scrub" -> PostgresManifest.script("scrub.sh") + STAGING_TASKS;
             case "import" ->
                 "import_awk='" + PostgresManifest.script("import.awk") + "'\n" + PostgresManifest.script("import.sh")
                         + TASKS;

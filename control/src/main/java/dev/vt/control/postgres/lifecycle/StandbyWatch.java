@@ -34,9 +34,9 @@ final class StandbyWatch {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration REPORT_VALID_FOR = Duration.ofSeconds(6);
     /** A new primary is busy. One late answer must not revert its promotion, because that costs a copy of all data. */
-private static final Duration PROMOTION_REPORT_VALID_FOR = Duration.ofSeconds(20);
+    private static final Duration PROMOTION_REPORT_VALID_FOR = Duration.ofSeconds(20);
 
-/** Long enough for a reboot, after which the standby needs no new copy. */
+    /** Long enough for a reboot, after which the standby needs no new copy. */
     private static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
 
     private static final Duration SLOW_PROMOTION = Duration.ofMinutes(1);
@@ -136,10 +136,10 @@ private static final Duration PROMOTION_REPORT_VALID_FOR = Duration.ofSeconds(20
     }
 
     private Optional<Answer> recent(String member) {
-return answerWithin(member, REPORT_VALID_FOR);
-}
+        return answerWithin(member, REPORT_VALID_FOR);
+    }
 
-private Optional<Answer> answerWithin(String member, Duration age) {
+    private Optional<Answer> answerWithin(String member, Duration age) {
         return Optional.ofNullable(answers.get(member))
                 .filter(answer -> services.now().isBefore(answer.at().plus(age)));
     }
@@ -180,8 +180,10 @@ private Optional<Answer> answerWithin(String member, Duration age) {
 
     private FailoverPlanner.Member member(Database database, Members members, String name) {
         boolean promoting = database.replication().stage() == Replication.Stage.PROMOTING;
-return new FailoverPlanner.Member(
-                answerWithin(name, promoting ? PROMOTION_REPORT_VALID_FOR : REPORT_VALID_FOR).map(Answer::report).orElse(null),
+        return new FailoverPlanner.Member(
+                answerWithin(name, promoting ? PROMOTION_REPORT_VALID_FOR : REPORT_VALID_FOR)
+                        .map(Answer::report)
+                        .orElse(null),
                 members.isOutdated(name),
                 services.readyInstance(database, name).isEmpty(),
                 promoting && members.isGated(name));

@@ -11,8 +11,8 @@ import dev.vt.control.postgres.database.Databases;
 import dev.vt.control.postgres.guest.Administration;
 import dev.vt.control.postgres.guest.PostgresInstance;
 import dev.vt.kernel.ProblemException;
-import dev.vt.scheduler.view.InstanceStatus;
 import dev.vt.scheduler.deploy.StartFailure;
+import dev.vt.scheduler.view.InstanceStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ final class Upkeep {
     boolean run(Database database, PostgresInstance primary) {
         try {
             endRotations(database);
-            
+
             configure(database, primary);
             lastFailure = null;
             return database.settings().pending();
@@ -122,32 +122,43 @@ final class Upkeep {
         if (previous.equals(wanted)) {
             return;
         }
-try {
-for (Instance instance : services.instances().live(database.envId())) {
-Optional<String> cause = images(database, instance.releaseId()).equals(wanted) ? whyUnusable(database, instance, abandoned) : Optional.empty();
-if (cause.isPresent()) {
-revert(database, previous, "the upgrade to " + database.spec().image() + " was reverted: " + cause.get());
-return;
-}
-}
-} catch (IOException | ProblemException e) {
-log.debug("cannot check the image of a database yet database={} cause={}", database.id(), Services.describe(e));
-}
-}
+        try {
+            for (Instance instance : services.instances().live(database.envId())) {
+                Optional<String> cause = images(database, instance.releaseId()).equals(wanted)
+                        ? whyUnusable(database, instance, abandoned)
+                        : Optional.empty();
+                if (cause.isPresent()) {
+                    revert(
+                            database,
+                            previous,
+                            "the upgrade to " + database.spec().image() + " was reverted: " + cause.get());
+                    return;
+                }
+            }
+        } catch (IOException | ProblemException e) {
+            log.debug(
+                    "cannot check the image of a database yet database={} cause={}",
+                    database.id(),
+                    Services.describe(e));
+        }
+    }
 
-private Optional<String> whyUnusable(Database database, Instance instance, BooleanSupplier abandoned) throws IOException {
-if (instance.ready()) {
-return new Administration(services.connect(database, instance.processType(), abandoned)).whyUnusable();
-}
-if (instance.status() == InstanceStatus.FAILED && instance.releaseId().equals(database.spec().releaseId())) {
-return Optional.of("its instance failed with " + instance.statusReason() + (instance.detail() == null ? "" : ": " + instance.detail()));
-}
-return services.processes().ofEnv(database.envId()).stream()
-.flatMap(process -> process.failure().stream())
-.filter(failure -> failure.instanceId().equals(instance.id()))
-.map(StartFailure::detail)
-.findFirst();
-}
+    private Optional<String> whyUnusable(Database database, Instance instance, BooleanSupplier abandoned)
+            throws IOException {
+        if (instance.ready()) {
+            return new Administration(services.connect(database, instance.processType(), abandoned)).whyUnusable();
+        }
+        if (instance.status() == InstanceStatus.FAILED
+                && instance.releaseId().equals(database.spec().releaseId())) {
+            return Optional.of("its instance failed with " + instance.statusReason()
+                    + (instance.detail() == null ? "" : ": " + instance.detail()));
+        }
+        return services.processes().ofEnv(database.envId()).stream()
+                .flatMap(process -> process.failure().stream())
+                .filter(failure -> failure.instanceId().equals(instance.id()))
+                .map(StartFailure::detail)
+                .findFirst();
+    }
 
     private ReleaseImages images(Database database, String releaseId) {
         return services.apps().releases.require(database.org(), releaseId).images();

@@ -19,9 +19,9 @@ public final class FailoverPlanner {
     private static final Duration STANDBY_LOST_AFTER = Duration.ofSeconds(5);
 
     /** The pings of a busy primary are slow, which is no reason to give up a standby that still reaches it. */
-private static final Duration CONNECTED_STANDBY_LOST_AFTER = Duration.ofSeconds(9);
+    private static final Duration CONNECTED_STANDBY_LOST_AFTER = Duration.ofSeconds(9);
 
-private static final Duration PRIMARY_LOST_AFTER = Duration.ofSeconds(6);
+    private static final Duration PRIMARY_LOST_AFTER = Duration.ofSeconds(6);
     /** A restart in place is preferred, because a failover leaves no standby until the old primary is rewound. */
     private static final Duration RESTART_WITHIN = Duration.ofSeconds(20);
 
@@ -135,7 +135,9 @@ private static final Duration PRIMARY_LOST_AFTER = Duration.ofSeconds(6);
     }
 
     private boolean hasLostStandby(MemberReport report) {
-boolean connected = standby.report() instanceof MemberReport other && other.is(Fact.FOLLOWING) && other.peerSilentFor().compareTo(STANDBY_LOST_AFTER) < 0;
+        boolean connected = standby.report() instanceof MemberReport other
+                && other.is(Fact.FOLLOWING)
+                && other.peerSilentFor().compareTo(STANDBY_LOST_AFTER) < 0;
         return report.peerSilentFor().compareTo(connected ? CONNECTED_STANDBY_LOST_AFTER : STANDBY_LOST_AFTER) >= 0
                 || (report.is(Fact.SERVING) && report.lagBytes() == null);
     }
@@ -143,8 +145,8 @@ boolean connected = standby.report() instanceof MemberReport other && other.is(F
     /** A primary that the standby still reaches is left alone, so a restart of its agent causes no failover. */
     private Optional<Step> failOver() {
         // During a switchover, the primary refuses pings while it writes its last checkpoint.
-boolean expected = state.stage() == Stage.SWITCHING || primary.restarting() || primary.report() != null;
-Duration patience = expected ? RESTART_WITHIN : PRIMARY_LOST_AFTER;
+        boolean expected = state.stage() == Stage.SWITCHING || primary.restarting() || primary.report() != null;
+        Duration patience = expected ? RESTART_WITHIN : PRIMARY_LOST_AFTER;
         boolean lost = !is(primary, Fact.SERVING)
                 && holds(
                         standby,

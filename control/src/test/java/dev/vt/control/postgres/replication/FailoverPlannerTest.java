@@ -78,24 +78,27 @@ class FailoverPlannerTest {
 
     @Test
     void aBusyPrimaryKeepsAStandbyThatReachesItUntilItsLeaseIsAtRisk() {
-Member busy = member(IN_SYNC, 7, Fact.SERVING);
-Member connected = member(IN_SYNC, 1, Fact.FOLLOWING);
-Replication released = IN_SYNC.in(Stage.CATCHING_UP);
-assertThat(next(IN_SYNC, busy, connected)).isEqualTo(IN_SYNC);
-assertThat(next(IN_SYNC, busy, member(IN_SYNC, 5, Fact.FOLLOWING))).isEqualTo(released);
-assertThat(next(IN_SYNC, busy, SILENT)).isEqualTo(released);
-assertThat(next(IN_SYNC, member(IN_SYNC, 9, Fact.SERVING), connected)).isEqualTo(released);
-}
+        Member busy = member(IN_SYNC, 7, Fact.SERVING);
+        Member connected = member(IN_SYNC, 1, Fact.FOLLOWING);
+        Replication released = IN_SYNC.in(Stage.CATCHING_UP);
+        assertThat(next(IN_SYNC, busy, connected)).isEqualTo(IN_SYNC);
+        assertThat(next(IN_SYNC, busy, member(IN_SYNC, 5, Fact.FOLLOWING))).isEqualTo(released);
+        assertThat(next(IN_SYNC, busy, SILENT)).isEqualTo(released);
+        assertThat(next(IN_SYNC, member(IN_SYNC, 9, Fact.SERVING), connected)).isEqualTo(released);
+    }
 
-@Test
-void aLateReportDoesNotTurnASwitchoverIntoAFailover() {
-Replication switching = IN_SYNC.in(Stage.SWITCHING);
-assertThat(next(switching, SILENT, member(switching, 10, Fact.FOLLOWING))).isEqualTo(switching);
-assertThat(next(switching, SILENT, member(switching, 20, Fact.FOLLOWING)).stage()).isEqualTo(Stage.FAILING_OVER);
-}
+    @Test
+    void aLateReportDoesNotTurnASwitchoverIntoAFailover() {
+        Replication switching = IN_SYNC.in(Stage.SWITCHING);
+        assertThat(next(switching, SILENT, member(switching, 10, Fact.FOLLOWING)))
+                .isEqualTo(switching);
+        assertThat(next(switching, SILENT, member(switching, 20, Fact.FOLLOWING))
+                        .stage())
+                .isEqualTo(Stage.FAILING_OVER);
+    }
 
-@Test
-void anUpdateRestartsTheStandbyBeforeItSwitchesOver() {
+    @Test
+    void anUpdateRestartsTheStandbyBeforeItSwitchesOver() {
         Member primary = outdated(member(IN_SYNC, 0, Fact.SERVING));
         Member standby = member(IN_SYNC, 0, Fact.FOLLOWING);
         assertThat(next(IN_SYNC, primary, outdated(standby)).stage()).isEqualTo(Stage.CATCHING_UP);
