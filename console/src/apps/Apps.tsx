@@ -1,4 +1,4 @@
-import { orgHref, useList, useOrg, type EnvContext, type Schema } from '../api';
+import { orgHref, useEnvironments, useList, useOrg, type EnvContext, type Schema } from '../api';
 import { Button, Empty, Page, Section, Table, Time } from '../ui';
 import { CreateEnv, DeleteApp, type AppContext } from './appActions';
 import { ENV_COLUMNS, useEnvRows } from './envRows';
@@ -8,20 +8,17 @@ export default function Apps() {
   const org = useOrg();
   const environments = useEnvRows(org);
   const routes = useList('/v1/orgs/{org_id}/routes', { org_id: org.org_id }).data ?? [];
-  const unused = useAppsWithoutEnvironment(environments.data);
-  const enabled = environments.data?.some(({ app }) => app.name.startsWith('pg-')) ?? false;
-  const databases = useList('/v1/orgs/{org_id}/databases', { org_id: org.org_id }, { enabled }).data ?? [];
-  const data = environments.data?.filter(({ app }) => !databases.some((each) => each.server_app === app.name));
+  const unused = useAppsWithoutEnvironment(useEnvironments(org).data);
   const launch = (
     <Button variant="primary" icon="plus" needs="developer" href={orgHref(org, '/apps/launch')}>
       Launch app
     </Button>
   );
   return (
-    <Page title="Apps" actions={data?.length !== 0 && launch}>
+    <Page title="Apps" actions={environments.data?.length !== 0 && launch}>
       <Table
         label="Apps"
-        rows={{ ...environments, data }}
+        rows={environments}
         rowKey={({ env }) => env.id}
         search={({ project, app, env }) => `${project.name} ${app.name} ${env.name}`}
         columns={[

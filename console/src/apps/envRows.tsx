@@ -12,7 +12,7 @@ export interface EnvRow extends EnvContext {
   status: Schema<'EnvStatus'> | 'Loading…' | 'Unknown';
 }
 
-/** Reads the environments of an org with their statuses, in one request for each 200. */
+/** Reads the environments of an org, except those of databases, with their statuses, in one request for each 200. */
 export function useEnvRows(org: Membership | undefined) {
   const { data, error } = useEnvironments(org);
   const statuses = useList(
@@ -22,7 +22,12 @@ export function useEnvRows(org: Membership | undefined) {
   );
   const byId = new Map(statuses.data?.map((status) => [status.id, status]));
   const missing = statuses.error ? 'Unknown' : 'Loading…';
-  return { data: data?.map((context): EnvRow => ({ ...context, status: byId.get(context.env.id) ?? missing })), error };
+  const enabled = data?.some(({ app }) => app.name.startsWith('pg-')) ?? false;
+  const databases = useList('/v1/orgs/{org_id}/databases', { org_id: org?.org_id ?? '' }, { enabled }).data ?? [];
+  const rows = data
+    ?.filter(({ app }) => !databases.some((each) => each.server_app === app.name))
+    .map((context): EnvRow => ({ ...context, status: byId.get(context.env.id) ?? missing }));
+  return { data: rows, error };
 }
 
 export const ENV_COLUMNS: Column<EnvRow>[] = [
