@@ -1,5 +1,6 @@
 package dev.vt.manifest;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hash {@code effective_hash}: computed like {@code manifest_hash}, over the merged document without
  *     {@code environments}
- * @param processes by name
+ * @param processes by name, including the server of shared volumes
  * @param volumes sorted by name
  * @param routes sorted by hostname and port; null if the manifest has no {@code routes} key, in which case a deploy
  *     does not change routes
@@ -41,6 +42,7 @@ public record EffectiveManifest(
 
     /** A volume created by the environment's first deploy. */
     @JsonNaming(SnakeCaseStrategy.class)
+    @JsonIgnoreProperties("shared")
     public record VolumeSpec(String name, long sizeBytes, String filesystem, boolean backupEnabled) {}
 
     /**
@@ -81,6 +83,7 @@ public record EffectiveManifest(
         document.path("processes")
                 .fieldNames()
                 .forEachRemaining(name -> processes.put(name, ProcessSpec.of(name, document)));
+        MountLayout.server(processes.values()).ifPresent(server -> processes.put(server.name(), server));
         return new EffectiveManifest(
                 Manifest.hashOf(document),
                 processes,

@@ -111,6 +111,15 @@ public final class Manifest {
         return names.stream().sorted().toList();
     }
 
+    /** Whether it has a shared volume, or a mount that is nested, repeated or of a subpath. */
+    public boolean usesBindMounts() {
+        return !MountLayout.sharedNames(normalized).isEmpty()
+                || normalized
+                        .path("processes")
+                        .valueStream()
+                        .anyMatch(process -> !MountLayout.of(process, normalized).binds().isEmpty());
+    }
+
     public boolean substitutesSecrets() {
         return normalized()
                 .path("processes")

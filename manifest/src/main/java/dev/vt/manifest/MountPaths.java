@@ -36,7 +36,7 @@ public final class MountPaths {
                         .map(other -> "must not be nested with the mount at " + other));
     }
 
-    private static boolean overlaps(String a, String b) {
+    static boolean overlaps(String a, String b) {
         return a.equals(b) || a.startsWith(b + "/") || b.startsWith(a + "/");
     }
 }

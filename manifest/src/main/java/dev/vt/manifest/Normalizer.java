@@ -65,8 +65,7 @@ final class Normalizer {
     /** Fills in defaults, resolves port names and sorts, in place. Idempotent. */
     static ObjectNode complete(ObjectNode document) {
         fill(document, ManifestSchema.ROOT);
-        JsonNode env = document.path("env");
-        document.path("processes").properties().forEach(entry -> process((ObjectNode) entry.getValue(), env));
+        document.path("processes").properties().forEach(entry -> process((ObjectNode) entry.getValue(), document));
         sort(
                 document.get("volumes"),
                 Comparator.comparing(volume -> volume.path("name").asText()));
@@ -82,8 +81,8 @@ final class Normalizer {
         return document;
     }
 
-    static int defaultMaxReplicas(JsonNode process) {
-        return process.path("mounts").isEmpty() ? 100 : 1;
+    static int defaultMaxReplicas(JsonNode process, JsonNode document) {
+        return MountLayout.of(process, document).devices().isEmpty() ? 100 : 1;
     }
 
     private static JsonNode convert(TomlNode node, Shape shape) {
@@ -154,7 +153,8 @@ final class Normalizer {
         }
     }
 
-    private static void process(ObjectNode process, JsonNode env) {
+    private static void process(ObjectNode process, JsonNode document) {
+        JsonNode env = document.path("env");
         for (String key : INHERITED) {
             if (!process.has(key) && env.has(key)) {
                 process.set(key, env.get(key));
@@ -173,7 +173,7 @@ final class Normalizer {
                 Comparator.comparing(mount -> mount.path("path").asText()));
         ObjectNode scaling = process.withObject("/scaling");
         if (!scaling.has("max")) {
-            scaling.put("max", defaultMaxReplicas(process));
+            scaling.put("max", defaultMaxReplicas(process, document));
         }
         ObjectNode restart = process.withObject("/restart");
         if (restart.path("policy").asText().equals("on-failure") && !restart.has("max_retries")) {

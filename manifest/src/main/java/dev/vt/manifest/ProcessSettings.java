@@ -23,6 +23,10 @@ public final class ProcessSettings {
         this.values = values.deepCopy();
     }
 
+    boolean has(String key) {
+        return values.has(key);
+    }
+
     /** Returns the input of {@code group_spec_hash}. A key that is not set is omitted, so a new key changes no hash. */
     public ObjectNode groupDocument() {
         ObjectNode out = Json.object();

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.RegionCounts;
+import dev.vt.kernel.SharedVolumes;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param prestart the command of {@code env}, then that of the process
  * @param health if null, an instance is ready when the command has run for 2 s and its declared ports accept
  *     connections
- * @param mounts if not empty, the process has at most one replica, which is replaced in place
+ * @param mounts the attached devices; if not empty, the process has at most one replica, which is replaced in place
+ * @param binds the mounts that are shared, nested, repeated or of a subpath, sorted by path
  * @param pullAlways whether {@code image.pull_policy} is {@code always}
  * @param sleepAfterSeconds the idle time after which an instance sleeps; 0 if it never does
  * @param settings the same values by schema key, for the hash and for differences
@@ -60,6 +63,7 @@ public record ProcessSpec(
         List<Port> ports,
         @Nullable Health health,
         List<Mount> mounts,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Bind> binds,
         List<File> files,
         boolean secretsRequired,
         boolean secretsEnv,
@@ -74,6 +78,9 @@ public record ProcessSpec(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) int sleepAfterSeconds,
         @JsonIgnore RegionCounts regions,
         @JsonIgnore ProcessSettings settings) {
+    /** Marks the process that vt adds. No manifest can set it. */
+    static final String SERVES_VOLUMES = "serves_volumes";
+
     private static final int DEFAULT_SCHEDULE_TIMEOUT_SECONDS = 3600;
 
     public ProcessSpec {
@@ -85,6 +92,7 @@ public record ProcessSpec(
         prestart = List.copyOf(prestart);
         ports = List.copyOf(ports);
         mounts = List.copyOf(mounts);
+        binds = List.copyOf(binds);
         files = List.copyOf(files);
     }
 
@@ -206,6 +214,32 @@ public record ProcessSpec(
     @JsonNaming(SnakeCaseStrategy.class)
     public record Mount(String volume, String path, boolean readOnly) {}
 
+    /**
+     * A bind mount of a volume or of a part of it.
+     *
+     * @param subpath empty for the whole volume
+     * @param file whether the subpath is a regular file
+     */
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Bind(String volume, String path, boolean readOnly, String subpath, boolean file, boolean shared) {}
+
+    public boolean sharesVolumes() {
+        return binds.stream().anyMatch(Bind::shared);
+    }
+
+    /** Whether this is the server of the environment's shared volumes, which runs no image. */
+    public boolean servesVolumes() {
+        return settings.has(SERVES_VOLUMES);
+    }
+
+    /** Returns the paths at which the process has private volumes. Its tasks do not have them. */
+    public List<String> privatePaths() {
+        return Stream.concat(
+                        mounts.stream().map(Mount::path).filter(path -> !path.startsWith(SharedVolumes.ROOT)),
+                        binds.stream().filter(bind -> !bind.shared()).map(Bind::path))
+                .toList();
+    }
+
     public record File(String path, String content, boolean executable) {}
 
     /**
@@ -282,6 +316,7 @@ public record ProcessSpec(
         // Each prestart command carries its own timeout.
         resolved.set("prestart", Json.toTree(prestart));
         resolved.remove("prestart_timeout_seconds");
+        MountLayout layout = MountLayout.of(process, document);
         return new ProcessSpec(
                 name,
                 process.has("image") ? process.get("image").asText() : null,
@@ -302,7 +337,8 @@ public record ProcessSpec(
                 Json.convert(process.path("restart"), Restart.class),
                 EffectiveManifest.list(process.path("ports"), Port.class),
                 process.has("health") ? Json.convert(process.get("health"), Health.class) : null,
-                EffectiveManifest.list(process.path("mounts"), Mount.class),
+                layout.devices(),
+                layout.binds(),
                 EffectiveManifest.list(process.path("files"), File.class),
                 process.path("secrets").path("required").asBoolean(),
                 process.path("secrets").path("env").asBoolean(),

@@ -33,7 +33,7 @@ record RegionRules(Fields process, Findings findings) {
             findings.add(
                     E_VOLUME_REPLICA_LIMIT,
                     regions.at(),
-                    "a process with mounts has one replica, so name one region with the count 1");
+                    "a process with mounts stays with its volumes, so name one region with the count 1");
         } else if (total > max) {
             findings.add(
                     E_RANGE, regions.at(), "the counts add up to " + total + ", more than scaling.max (" + max + ")");

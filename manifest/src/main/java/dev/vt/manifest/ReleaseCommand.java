@@ -1,8 +1,10 @@
 package dev.vt.manifest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.kernel.SharedVolumes;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,6 @@ public record ReleaseCommand(List<String> argv, String process, int timeoutSecon
 
     /** Returns the process of a release command that names none. */
     public static String defaultProcess(Collection<String> processes) {
-        return processes.contains("web") ? "web" : Collections.min(processes);
+        return processes.contains("web") ? "web" : Collections.min(processes, Comparator.comparing((String name) -> name.equals(SharedVolumes.SERVER)).thenComparing(Comparator.naturalOrder()));
     }
 }

@@ -10,8 +10,6 @@ import static dev.vt.manifest.FindingCode.E_RESTART_RETRIES;
 import static dev.vt.manifest.FindingCode.E_SECRET_VALUE;
 import static dev.vt.manifest.FindingCode.E_VALUE;
 import static dev.vt.manifest.FindingCode.E_VOLUME_REPLICA_LIMIT;
-import static dev.vt.manifest.FindingCode.E_VOLUME_SHARED;
-import static dev.vt.manifest.FindingCode.E_VOLUME_UNKNOWN;
 import static dev.vt.manifest.FindingCode.W_SECRET_NAME;
 import static dev.vt.manifest.FindingCode.W_TAG;
 
@@ -22,7 +20,6 @@ import dev.vt.manifest.toml.TomlNode.Table;
 import dev.vt.manifest.toml.TomlNode.Text;
 import dev.vt.manifest.toml.TomlNode.Whole;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +44,7 @@ final class RuleCheck {
         rules.image();
         rules.variables(rules.root.sub("env"), "vars");
         rules.rollout(rules.root.sub("deploy"), rules.root.sub("deploy"));
-        rules.volumes();
+        new MountRules(rules.root, findings).check();
         rules.processes.forEach((name, process) -> rules.process(new Fields(process)));
         rules.processes.values().forEach(process -> rules.sleep(new Fields(process)));
         rules.processes.keySet().forEach(name -> new SubstitutionRules(rules.root, name, findings).check());
@@ -98,13 +95,12 @@ final class RuleCheck {
         secretNames(process.sub("secrets"));
         ports(process);
         health(process);
-        mounts(process);
         files(process);
         scaling(process);
         autoscaling(process);
         new RegionRules(process, findings).check();
         placement(process.sub("placement"));
-        if (process.elements("mounts").isEmpty()) {
+        if (!MountRules.hasPrivateVolume(root, process)) {
             rollout(process.sub("deploy"), root.sub("deploy"));
         }
     }
@@ -213,14 +209,14 @@ final class RuleCheck {
 
     private void scaling(Fields process) {
         Fields scaling = process.sub("scaling");
-        boolean mounts = !process.elements("mounts").isEmpty();
+        boolean mounts = MountRules.hasPrivateVolume(root, process);
         long min = scaling.whole("min").map(Whole::value).orElse(1L);
         long max = scaling.whole("max").map(Whole::value).orElse(mounts ? 1L : 100L);
         if (mounts && (max > 1 || min > 1)) {
             findings.add(
                     E_VOLUME_REPLICA_LIMIT,
                     culprit(scaling, max > 1 ? "max" : "min", "min"),
-                    "a process with mounts can have at most one replica");
+                    "a process with a private volume can have at most one replica");
         } else if (max < min) {
             findings.add(
                     E_RANGE, culprit(scaling, "max", "min"), "scaling.max must be at least scaling.min (" + min + ")");
@@ -234,11 +230,11 @@ final class RuleCheck {
             scaling.any("down_after_seconds")
                     .ifPresent(delay -> findings.add(
                             E_VALUE, delay.at(), "applies only with target_requests or target_cpu_percent"));
-        } else if (!process.elements("mounts").isEmpty()) {
+        } else if (MountRules.hasPrivateVolume(root, process)) {
             findings.add(
                     E_VOLUME_REPLICA_LIMIT,
                     target.get().at(),
-                    "a process with mounts has one replica, so it cannot autoscale");
+                    "a process with a private volume has one replica, so it cannot autoscale");
         } else if (!scaling.has("max")) {
             findings.add(E_VALUE, target.get().at(), "autoscaling needs an upper limit; set scaling.max");
         } else if (scaling.whole("min").filter(min -> min.value() == 0).isPresent()) {
@@ -304,50 +300,6 @@ final class RuleCheck {
 
     private static boolean isOverride(Place place) {
         return place.path().startsWith(Overrides.ENVIRONMENTS + ".");
-    }
-
-    private void volumes() {
-        Set<String> names = new HashSet<>();
-        for (Fields volume : root.elements("volumes")) {
-            volume.text("name").ifPresent(name -> {
-                if (!names.add(name.value())) {
-                    findings.add(E_DUPLICATE, name.at(), "two volumes are named " + name.value());
-                }
-            });
-        }
-        Map<String, String> users = new HashMap<>();
-        processes.forEach((process, table) -> {
-            Set<String> own = new HashSet<>();
-            for (Fields mount : new Fields(table).elements("mounts")) {
-                mount.text("volume").ifPresent(volume -> {
-                    if (!names.contains(volume.value())) {
-                        findings.add(E_VOLUME_UNKNOWN, volume.at(), "no volume has this name", volume.value(), names);
-                    } else if (!own.add(volume.value())) {
-                        findings.add(E_DUPLICATE, volume.at(), "the process mounts this volume twice");
-                    } else if (!users.computeIfAbsent(volume.value(), v -> process)
-                            .equals(process)) {
-                        findings.add(
-                                E_VOLUME_SHARED,
-                                volume.at(),
-                                "process " + users.get(volume.value()) + " already mounts this volume");
-                    }
-                });
-            }
-        });
-    }
-
-    private void mounts(Fields process) {
-        List<String> paths = new ArrayList<>();
-        for (Fields mount : process.elements("mounts")) {
-            mount.text("path").ifPresent(path -> {
-                Optional<String> problem = MountPaths.problem(path.value(), paths);
-                if (problem.isPresent()) {
-                    findings.add(paths.contains(path.value()) ? E_DUPLICATE : E_MOUNT_PATH, path.at(), problem.get());
-                } else {
-                    paths.add(path.value());
-                }
-            });
-        }
     }
 
     private void files(Fields process) {

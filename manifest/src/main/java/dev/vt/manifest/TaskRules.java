@@ -12,7 +12,7 @@ import java.util.Map;
 final class TaskRules {
     /** Keys that only apply to instances that keep running. */
     private static final List<String> NOT_WITH_SCHEDULE =
-            List.of("ports", "health", "mounts", "scaling", "restart", "depends_on");
+            List.of("ports", "health", "scaling", "restart", "depends_on");
 
     private final Fields root;
     private final Map<String, Table> processes;
@@ -52,6 +52,12 @@ final class TaskRules {
                 CronSchedule.parse(schedule.value());
             } catch (IllegalArgumentException e) {
                 findings.add(E_VALUE, schedule.at(), String.valueOf(e.getMessage()));
+            }
+            if (MountRules.hasPrivateVolume(root, process)) {
+                findings.add(
+                        E_VALUE,
+                        process.any("mounts").orElseThrow().at(),
+                        "a process with a schedule can mount only shared volumes; set shared = true on the volume");
             }
             for (String key : NOT_WITH_SCHEDULE) {
                 process.any(key)

@@ -35,18 +35,19 @@ final class TomlText {
             if (process.has(Normalizer.EXPLICIT_TERM)) {
                 explicitTerm.add("processes." + entry.getKey() + ".stop.signal");
             }
-            removeDerived(process, normalized.path("env"));
+            removeDerived(process, normalized);
         });
         return TomlWriter.write(table(normalized, ManifestSchema.ROOT, new Place("", 1, 1), explicitTerm), "");
     }
 
-    private static void removeDerived(ObjectNode process, JsonNode env) {
+    private static void removeDerived(ObjectNode process, JsonNode document) {
+        JsonNode env = document.path("env");
         Normalizer.INHERITED.stream()
                 .filter(key -> process.path(key).equals(env.path(key)))
                 .forEach(process::remove);
         boolean autoscales = process.path("scaling").has("target_requests")
                 || process.path("scaling").has("target_cpu_percent");
-        if (!autoscales && process.at("/scaling/max").asInt() == Normalizer.defaultMaxReplicas(process)) {
+        if (!autoscales && process.at("/scaling/max").asInt() == Normalizer.defaultMaxReplicas(process, document)) {
             process.withObjectProperty("scaling").remove("max");
         }
         if (process.get("ports") instanceof ArrayNode ports) {

@@ -270,12 +270,14 @@ public final class ManifestSchema {
                                             .mandatory(),
                                     key("read_only", new FlagShape(), "Mount the volume read-only.")
                                             .or(false),
+                                    key("subpath", text(1, 512), "Mount only this relative path of the volume. It is created if missing."),
+                                    key("file", new FlagShape(), "The subpath is a file, not a directory."),
                                     unsupported("host", "declare a volume under [[volumes]] and mount that"),
                                     unsupported("host_path", "declare a volume under [[volumes]] and mount that"),
                                     unsupported("source", "declare a volume under [[volumes]] and mount that")),
                             0,
-                            16),
-                    "Volumes to mount. A process with mounts has at most one replica.")
+                            64),
+                    "Volumes to mount. A process with a private volume has at most one replica.")
             .or(List.of());
 
     private static final KnownKey FILES = key(
@@ -526,6 +528,7 @@ public final class ManifestSchema {
                                                                     "f2fs", "use ext4")),
                                                     "File system.")
                                             .or("ext4"),
+                                    key("shared", new FlagShape(), "Let several processes, replicas and tasks of the environment mount the volume."),
                                     BACKUP_ENABLED),
                             0,
                             16),
@@ -629,7 +632,7 @@ public final class ManifestSchema {
                                                                     List.of(
                                                                             VOLUME_SIZE.partial(),
                                                                             BACKUP_ENABLED.partial()),
-                                                                    List.of("name", "filesystem")),
+                                                                    List.of("name", "filesystem", "shared")),
                                                             0,
                                                             16),
                                                     "Overrides of volumes, by name."),

@@ -9,7 +9,7 @@ public final class TaskWorkloads {
     private TaskWorkloads() {}
 
     /**
-     * Returns the process without ports, health check and volumes, to be started at most once.
+     * Returns the process without ports, health check and private volumes, to be started at most once.
      *
      * @param argv replaces the image's CMD, and the process's {@code command}, {@code args} and {@code prestart}; empty: these stay
      */
@@ -34,6 +34,7 @@ public final class TaskWorkloads {
                 List.of(),
                 null,
                 List.of(),
+                process.binds().stream().filter(ProcessSpec.Bind::shared).toList(),
                 process.files(),
                 process.secretsRequired(),
                 process.secretsEnv(),
