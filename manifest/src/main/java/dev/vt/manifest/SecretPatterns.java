@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Recognises values that are certainly credentials, and names that usually hold one. */
-final class SecretPatterns {
+public final class SecretPatterns {
     private record Form(String what, Pattern pattern) {}
 
     private static final List<Form> FORMS = List.of(
@@ -34,7 +34,7 @@ final class SecretPatterns {
     }
 
     /** Returns the kind of credential that the value contains, for use in a message. Never returns the value. */
-    static Optional<String> find(String value) {
+    public static Optional<String> find(String value) {
         // A space ends every pattern, so a URL whose password is a reference passes.
         String literal = SecretReferences.replace(value, _ -> " ");
         return FORMS.stream()

@@ -5,11 +5,13 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits decoded text into assignments; {@link DotenvValue} interprets their values. Single-use and not thread-safe.
@@ -23,14 +25,22 @@ final class DotenvParser {
             Pattern.compile(SPACE + "*+(?:export" + SPACE + "++(?![=:]))?([^=:\\n]*+)([=:]?)(" + SPACE + "*+)");
     private static final Pattern TRAILING_SPACE = Pattern.compile("(?<!" + SPACE + ")" + SPACE + "++\\z");
 
+    private static final Pattern INHERITED = Pattern.compile("([A-Za-z_]\\w*+) *+(?:\\n|\\z)");
+    private static final int MAX_COMPOSE_KEYS = 2048;
+
     private final String text;
+    private final Map<String, String> outer;
+    private final Dotenv.@Nullable Expansion compose;
     private final SortedMap<String, String> values = new TreeMap<>();
     private final Map<String, Integer> lines = new HashMap<>();
     private final SequencedSet<Dotenv.Warning> warnings = new LinkedHashSet<>();
     private int position;
     private int line = 1;
 
-    DotenvParser(String text) {
+    /** @param compose null unless the rules of Compose apply */
+    DotenvParser(String text, Map<String, String> outer, Dotenv.@Nullable Expansion compose) {
+        this.outer = outer;
+        this.compose = compose;
         this.text = text;
     }
 
@@ -54,6 +64,12 @@ final class DotenvParser {
 
     private void assignment() {
         int start = line;
+        Matcher inherited = at(INHERITED);
+        if (compose != null && inherited.lookingAt()) {
+            Optional.ofNullable(outer.get(inherited.group(1))).ifPresent(value -> values.put(inherited.group(1), value));
+            advanceTo(inherited.end());
+            return;
+        }
         Matcher head = at(ASSIGNMENT);
         // A line without a separator may be part of a secret, so it is not quoted in the message.
         if (!head.lookingAt() || head.group(2).isEmpty()) {
@@ -74,18 +90,23 @@ final class DotenvParser {
             throw new DotenvException(start, "is not KEY=VALUE", "put = between the key and its value");
         }
         Integer earlier = lines.put(key, start);
-        if (earlier != null) {
+        if (earlier != null && compose == null) {
             throw new DotenvException(start, key + " is already set on line " + earlier, "remove one of the two lines");
         }
-        if (lines.size() > SecretBundle.MAX_KEYS) {
+        int maxKeys = compose == null ? SecretBundle.MAX_KEYS : MAX_COMPOSE_KEYS;
+        if (lines.size() > maxKeys) {
             throw new DotenvException(
                     start,
-                    "the file has more than " + SecretBundle.MAX_KEYS + " keys",
+                    "the file has more than " + maxKeys + " keys",
                     "move settings that are not secret to vars in vt.toml");
         }
         advanceTo(head.end());
         DotenvValue value = new DotenvValue(key, start, values, warnings::add);
         char first = position < text.length() ? text.charAt(position) : '\n';
+        if (compose != null && first != '\'') {
+            values.put(key, value.asCompose(first == '"' ? quoted(key, first) : restOfLine(), first == '"', outer, compose));
+            return;
+        }
         values.put(
                 key,
                 switch (first) {

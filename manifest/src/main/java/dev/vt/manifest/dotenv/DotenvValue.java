@@ -2,6 +2,7 @@ package dev.vt.manifest.dotenv;
 
 import dev.vt.manifest.secrets.SecretBundle;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
@@ -62,6 +63,20 @@ record DotenvValue(String key, int line, Map<String, String> earlier, Consumer<D
                     + SINGLE_QUOTES);
         }
         return value;
+    }
+
+    String asCompose(String raw, boolean quoted, Map<String, String> outer, Dotenv.Expansion expansion) {
+        String text = !quoted
+                ? raw
+                : DOUBLE_QUOTED.matcher(raw).replaceAll(match -> Matcher.quoteReplacement(
+                        match.group().startsWith("\\") ? unescape(match.group()).replace("$", "$$") : match.group()));
+        if (!quoted && raw.startsWith("#")) {
+            warn("starts with #, which Docker Compose does not read as a comment here");
+        }
+        Map<String, String> variables = new HashMap<>(earlier);
+        variables.putAll(outer);
+        return limited(expansion.apply(
+                text, variables, () -> warn("has a $ before a variable that is not set, which is removed; " + SINGLE_QUOTES)));
     }
 
     private String replace(Pattern special, String raw) {

@@ -13,7 +13,7 @@ final class BuildSettings {
     private BuildSettings() {}
 
     /** @param context relative to the manifest's directory, and empty for that directory */
-    static void convert(Conversion out, Section build, String context, String targetKey) {
+    static BuildSpec convert(Conversion out, Section build, String context, String targetKey) {
         Map<String, String> arguments = new TreeMap<>();
         arguments(build).forEach((name, value) -> {
             if (value.isEmpty()
@@ -26,7 +26,7 @@ final class BuildSettings {
                 arguments.put(name, value.get());
             }
         });
-        out.build = new BuildSpec(
+        return new BuildSpec(
                 context.isEmpty() ? null : context,
                 build.text("dockerfile")
                         .filter(file -> !List.of("Dockerfile", "./Dockerfile").contains(file))
@@ -53,14 +53,15 @@ final class BuildSettings {
         return arguments;
     }
 
-    static String render(BuildSpec build) {
+    /** @param owner the table of the app's image, or of a process */
+    static String render(BuildSpec build, String owner) {
         TomlTable arguments = new TomlTable();
         build.args().forEach(arguments::set);
         return new TomlTable()
                         .set("context", Optional.ofNullable(build.context()))
                         .set("dockerfile", Optional.ofNullable(build.dockerfile()))
                         .set("target", Optional.ofNullable(build.target()))
-                        .render("[image.build]")
-                + arguments.render("[image.build.args]");
+                        .render("[" + owner + ".build]")
+                + arguments.render("[" + owner + ".build.args]");
     }
 }

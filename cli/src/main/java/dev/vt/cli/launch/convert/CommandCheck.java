@@ -9,8 +9,8 @@ public final class CommandCheck {
     /** Docker's default for both the interval and the time limit. */
     private static final int DEFAULT_SECONDS = 30;
 
-    static final int MAX_SECONDS = 3600;
-    static final int MAX_RETRIES = 100;
+    static final int MAX_SECONDS = 86_400;
+    static final int MAX_RETRIES = 10_000;
 
     private static final int MAX_WORDS = 64;
 
@@ -45,10 +45,18 @@ public final class CommandCheck {
                 .set("command", check.command())
                 // The images of databases first start a server without TCP, on which their usual checks already pass.
                 .set("port", port)
-                .set("interval_seconds", Math.max(interval, timeout))
+                .set("interval_seconds", interval)
                 .set("timeout_seconds", timeout)
                 .set("grace_period_seconds", given(check.startPeriodSeconds(), MAX_SECONDS))
                 .set("failure_threshold", given(check.retries(), MAX_RETRIES));
+    }
+
+    /** Returns the time after which Docker calls a container unhealthy that never passes its check. */
+    static long startupSeconds(ImageHealthCheck check) {
+        return check.startPeriodSeconds()
+                + (long) given(check.retries(), MAX_RETRIES).orElse(3)
+                        * given(check.intervalSeconds(), MAX_SECONDS).orElse(DEFAULT_SECONDS)
+                + given(check.timeoutSeconds(), MAX_SECONDS).orElse(DEFAULT_SECONDS);
     }
 
     private static Optional<Integer> given(int value, int max) {

@@ -1,11 +1,15 @@
 package dev.vt.cli.launch.convert;
 
+import dev.vt.cli.core.InputFiles;
 import dev.vt.cli.core.Names;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
+import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.launch.convert.ComposePorts.Published;
 import dev.vt.images.ImageHealthCheck;
+import dev.vt.manifest.BuildSpec;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,11 +22,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts a Compose file to one app. The main service gives the app its image, and every service becomes a process. */
 final class ComposeConverter {
+    private static final int MAX_GRACE_SECONDS = 300;
+
     private final SourceFile.Options options;
     private final String file;
     private final Conversion out;
@@ -34,7 +41,6 @@ final class ComposeConverter {
     /** The services that become processes, the main one first. */
     private final SequencedMap<String, ProcessDraft> processes = new LinkedHashMap<>();
 
-    private final List<String> unlimited = new ArrayList<>();
     private @Nullable ComposeDatabase database;
 
     private ComposeConverter(Path source, String file, SourceFile.Options options) throws IOException {
@@ -59,7 +65,9 @@ final class ComposeConverter {
                 .flatMap(Values::name)
                 .orElse(null);
         select();
-        ComposeVolumes volumes = new ComposeVolumes(project, out);
+        out.storage.putAll(options.storage());
+        ComposeFiles files = new ComposeFiles(project, options.directory(), out);
+        ComposeVolumes volumes = new ComposeVolumes(project, root, files, out);
         Map<String, ImageHealthCheck> imageChecks = new HashMap<>();
         for (Map.Entry<String, ProcessDraft> entry : processes.entrySet()) {
             Section service = services.table(entry.getKey());
@@ -72,23 +80,18 @@ final class ComposeConverter {
                             ? ComposeDatabase.Changes.NONE
                             : database.redirect(service, environment.known(service)));
             // After the variables, whose names the secrets of a command must not take.
-            settings(entry.getKey(), service, process);
-            ImageFacts image = options.images().of(process.image == null ? out.image : process.image);
+            settings(service, process);
+            ImageFacts image = facts(process);
             ports(entry.getKey(), service, process, image);
-            List<String> mounted = volumes.convert(service, process);
+            volumes.add(service, process, runsOnce(entry.getKey()) ? List.of() : image.volumes());
             if (!runsOnce(entry.getKey())) {
                 Optional.ofNullable(image.healthCheck()).ifPresent(check -> imageChecks.put(entry.getKey(), check));
-                out.mountImageVolumes(
-                        process,
-                        service.path("image"),
-                        image.volumes().stream()
-                                .filter(path -> !mounted.contains(path))
-                                .toList());
             }
             restart(entry.getKey(), service, process);
         }
+        volumes.convert(processes);
         ComposeRestrictions.findLost(root, processes.keySet(), out);
-        route();
+        new ComposeRoutes(services, processes, options, out).convert();
         Map<String, String> variables = project.variables();
         processes.forEach((name, process) -> ComposeHealth.convert(
                 services.table(name),
@@ -97,9 +100,24 @@ final class ComposeConverter {
                 process,
                 new Substitutions(out, process, variables),
                 out));
-        processes.forEach(this::reportDifferences);
+        StringBuilder text = new StringBuilder(environment.text()).append('\n').append(files.text());
+        processes.forEach((name, process) -> {
+            text.append(process.settings.render("")).append(process.health.render("")).append(process.substituted.values());
+            if (database != null) {
+                database.reportOtherUses(services.path(name), process);
+            }
+        });
+        new ComposeNames(root, processes, text.toString(), out).convert();
         reportRest();
         return out;
+    }
+
+    private ImageFacts facts(ProcessDraft process) throws IOException {
+        if (process.build == null) {
+            return options.images().of(process.image == null ? out.image : process.image);
+        }
+        Optional<Path> dockerfile = ImageBuild.file(options.directory(), process.build);
+        return dockerfile.isPresent() ? Dockerfiles.read(InputFiles.text(dockerfile.get())) : ImageFacts.NONE;
     }
 
     private void select() throws IOException {
@@ -118,7 +136,9 @@ final class ComposeConverter {
         }
         Section first = services.table(main);
         out.image = image(first);
-        build(first);
+        if (out.image == null) {
+            out.build = build(first);
+        }
         processes.put(main, out.addProcess(main));
         for (String name : active) {
             Section service = services.table(name);
@@ -130,13 +150,14 @@ final class ComposeConverter {
                 processes.put(name, out.addProcess(name));
             } else if (options.service() != null) {
                 leaveOut(name, "it has another image than the service that was selected");
-            } else if (service.peek("build") != null) {
-                leaveOut(
-                        name,
-                        "it does not run, because an app has one Dockerfile. Push its image, replace build with image, and launch again");
             } else {
                 ProcessDraft process = out.addProcess(name);
                 process.image = image(service);
+                if (process.image == null) {
+                    BuildSpec own = build(service);
+                    process.build = new BuildSpec(
+                            Objects.requireNonNullElse(own.context(), "."), own.dockerfile(), own.target(), own.args());
+                }
                 processes.put(name, process);
             }
         }
@@ -207,8 +228,14 @@ final class ComposeConverter {
     /** Null if the image is built; its name is then only the tag of the result. */
     private @Nullable String image(Section service) {
         service.use("image");
-        if (service.peek("build") != null) {
-            return null;
+        if (service.peek("build") instanceof Map<?, ?> build) {
+            Path dockerfile = project.path(Objects.toString(build.get("context"), ".") + "/"
+                    + Objects.toString(build.get("dockerfile"), "Dockerfile"));
+            if (service.peek("image") == null || Files.exists(dockerfile)) {
+                return null;
+            }
+            service.use("build");
+            out.skip(service.path("build"), "the Dockerfile is missing, so the image is pulled");
         }
         return switch (service.peek("image")) {
             case String reference -> reference;
@@ -218,24 +245,21 @@ final class ComposeConverter {
         };
     }
 
-    private void build(Section service) {
-        if (service.peek("build") == null) {
-            return;
-        }
+    private BuildSpec build(Section service) {
         Section build = service.table("build");
         String context = build.text("context").orElse(".");
         if (context.matches("(?s)([a-z]+://|git@).*")) {
-            out.skip(
+            out.lose(
                     build.path("context"),
                     "only a local directory can be built; clone it, and set image.build.context");
             context = ".";
         }
         Path directory = options.directory().toAbsolutePath().normalize();
-        BuildSettings.convert(
+        return BuildSettings.convert(
                 out, build, directory.relativize(project.path(context)).toString(), "target");
     }
 
-    private void settings(String name, Section service, ProcessDraft process) throws IOException {
+    private void settings(Section service, ProcessDraft process) throws IOException {
         Substitutions secrets = new Substitutions(out, process, project.variables());
         process.settings
                 .set("image", Optional.ofNullable(process.image))
@@ -246,29 +270,52 @@ final class ComposeConverter {
                 .set("user", service.text("user"));
         Section deploy = service.table("deploy");
         Section limits = deploy.table("resources").table("limits");
-        // A limit of 0 is no limit.
-        limits.keys().stream().filter(key -> "0".equals(limits.peek(key))).forEach(limits::use);
-        process.replicas = deploy.scalar("replicas", Values.integer(0, 100))
-                .or(() -> service.scalar("scale", Values.integer(0, 100)))
+        // Opened so that its keys are reported singly: a reserved device is a loss, and reserved memory is not.
+        Section _ = deploy.table("resources").table("reservations");
+        process.replicas = deploy.strict("replicas", Values.integer(0, 100), "from 0 to 100")
+                .or(() -> service.strict("scale", Values.integer(0, 100), "from 0 to 100"))
                 .orElse(1);
         Optional<String> memory = Stream.of(
-                        limits.scalar("memory", Values.size("")), service.scalar("mem_limit", Values.size("")))
+                        limit(limits, "memory", Values::memory, "a size such as 512m"),
+                        limit(service, "mem_limit", Values::memory, "a size such as 512m"))
                 .flatMap(Optional::stream)
                 .findFirst();
         if (memory.isEmpty()) {
-            unlimited.add(name);
+            out.defaultMemory.add(process.name);
         }
         process.resources
                 .set("memory", memory)
-                .set("cpu", service.scalar("cpus", Values::cores))
-                .set("cpu", limits.scalar("cpus", Values::cores));
+                .set("cpu", limit(service, "cpus", Values::cores, "from 0.05 to 64"))
+                .set("cpu", limit(limits, "cpus", Values::cores, "from 0.05 to 64"));
+        Optional<Integer> grace = service.strict("stop_grace_period", Values.seconds("s", 0, Integer.MAX_VALUE), "a duration such as 1m30s");
+        if (grace.orElse(0) > MAX_GRACE_SECONDS) {
+            out.skip(service.path("stop_grace_period"), "the process is killed after " + MAX_GRACE_SECONDS + " seconds");
+        }
         process.stop
                 .set("signal", service.scalar("stop_signal", Values::signal))
-                .set("grace_seconds", service.scalar("stop_grace_period", Values.seconds("s", 0, 300)));
+                .set("grace_seconds", grace.map(seconds -> Math.min(seconds, MAX_GRACE_SECONDS)));
+        if (service.peek("entrypoint") != null && process.settings.get("command") == null) {
+            // An empty entrypoint removes that of the image.
+            process.settings.rename("args", "command");
+        }
+        ComposeLosses.review(service, out);
+    }
+
+    /** A limit of 0 is no limit. */
+    private static <T> Optional<T> limit(Section table, String key, Function<String, Optional<T>> convert, String expected) {
+        if (String.valueOf(table.peek(key)).matches("0(\\.0*)?|-1")) {
+            table.use(key);
+            return Optional.empty();
+        }
+        return table.strict(key, convert, expected);
     }
 
     private List<String> dependencies(Section service) {
         Section dependencies = service.table("depends_on");
+        for (String name : dependencies.keys()) {
+            Optional<String> _ = dependencies.table(name).matching("condition", "service_(started|healthy|completed_successfully)",
+                    "service_started, service_healthy or service_completed_successfully");
+        }
         dependencies.useAll();
         return dependencies.keys().stream()
                 .map(processes::get)
@@ -292,13 +339,18 @@ final class ComposeConverter {
     }
 
     private void restart(String name, Section service, ProcessDraft process) {
-        String policy = service.text("restart").orElse("");
+        Section swarm = service.table("deploy").table("restart_policy");
+        String plain = service.matching("restart", "|no|false|always|unless-stopped|on-failure(:\\d+)?", "no, always, unless-stopped or on-failure[:N]")
+                .orElse("");
+        String policy = swarm.matching("condition", "none|any|on-failure", "none, any or on-failure")
+                .map(condition -> condition.equals("any") ? "always" : condition + ":" + swarm.text("max_attempts").orElse(""))
+                .orElse(plain);
         if (runsOnce(name)) {
             process.restart.set("policy", "never");
         } else if (policy.startsWith("on-failure")) {
             process.restart
                     .set("policy", "on-failure")
-                    .set("max_retries", Values.integer(0, 100).apply(policy.replaceFirst("on-failure:?", "")));
+                    .set("max_retries", Values.integer(1, 100).apply(policy.replaceFirst("on-failure:?", "")).orElse(100));
         } else if (policy.equals("always") || policy.equals("unless-stopped")) {
             process.restart.set("policy", "always");
         } else if (!policy.isEmpty() && !condition(processes.keySet(), name, "")) {
@@ -312,23 +364,25 @@ final class ComposeConverter {
     private void ports(String name, Section service, ProcessDraft process, ImageFacts image) {
         ComposePorts.web(service).ifPresent(web -> process.ports.add(web.port()));
         for (Object entry : service.items("ports")) {
-            ComposePorts.parse(entry)
-                    .ifPresentOrElse(
-                            published -> process.ports.add(published.port()),
-                            () -> out.skip(
-                                    service.path("ports"),
-                                    entry instanceof Withheld withheld
-                                            ? "a port is not published, because " + withheld.reason()
-                                            : entry + " is not published: it is not a single TCP port"));
+            if (ComposePorts.parse(service.path("ports"), entry).isEmpty()) {
+                out.lose(service.path("ports") + ":" + entry, "it is not published, because it has an unset variable or more than " + ComposePorts.MAX_RANGE + " ports");
+            }
         }
-        service.items("expose")
-                .forEach(entry -> ComposePorts.parse(entry).ifPresent(exposed -> process.ports.add(exposed.port())));
+        Stream.of("ports", "expose")
+                .flatMap(key -> ComposePorts.all(service, key).stream())
+                .forEach(port -> (port.udp() ? process.udpPorts : process.ports).add(port.port()));
         // With another command, an image is often a worker that does not open the ports of EXPOSE.
         boolean ownCommand = service.peek("command") != null || service.peek("entrypoint") != null;
-        boolean listens = !ownCommand
+        // A service that only lends its settings to others through a YAML anchor exits immediately.
+        boolean template = process.image == null
+                && process.build == null
+                && services.table(processes.firstEntry().getKey()).peek("command") != null
+                && Stream.of("restart", "healthcheck").allMatch(key -> service.peek(key) == null)
+                && !condition(processes.keySet(), name, "");
+        boolean listens = !(ownCommand || template)
                 || ComposePorts.isBacking(service)
                 || condition(processes.keySet(), name, "service_healthy");
-        if (process.ports.isEmpty() && listens && !runsOnce(name)) {
+        if (process.ports.isEmpty() && process.udpPorts.isEmpty() && listens && !runsOnce(name)) {
             image.ports().stream().filter(port -> port != 443).findFirst().ifPresent(process.ports::add);
             if (!ComposePorts.isBacking(service)) {
                 ComposePorts.likelyHttp(image.ports()).ifPresent(port -> process.ports.addFirst(port));
@@ -337,97 +391,13 @@ final class ComposeConverter {
         }
     }
 
-    /** Routes the hostname to the best published port or, in a file that was written for a proxy, to an exposed port of the main service. */
-    private void route() {
-        Map.Entry<String, ProcessDraft> main = processes.firstEntry();
-        Optional<ProcessDraft> proxied = processes.entrySet().stream()
-                .filter(entry -> ComposePorts.isBehindTraefik(services.table(entry.getKey()))
-                        && ComposePorts.likelyHttp(entry.getValue().ports).isPresent())
-                .map(Map.Entry::getValue)
-                .findFirst();
-        List<Map.Entry<ProcessDraft, Published>> published = processes.entrySet().stream()
-                .flatMap(entry ->
-                        ComposePorts.web(services.table(entry.getKey()))
-                                .map(web -> Map.entry(entry.getValue(), web))
-                                .stream())
-                .toList();
-        if (options.port() != null) {
-            int port = options.port();
-            out.serveHttp(
-                    processes.values().stream()
-                            .filter(process -> process.ports.contains(port))
-                            .findFirst()
-                            .orElse(main.getValue()),
-                    port);
-
-        } else if (proxied.isPresent()) {
-            out.serveHttp(
-                    proxied.get(), ComposePorts.likelyHttp(proxied.get().ports).orElseThrow());
-        } else if (!published.isEmpty()) {
-            published.stream()
-                    .filter(entry -> !entry.getValue().isPrivate())
-                    .min(Comparator.comparingInt(entry -> entry.getValue().rank()))
-                    .ifPresent(entry ->
-                            out.serveHttp(entry.getKey(), entry.getValue().port()));
-        } else if (!ComposePorts.isBacking(services.table(main.getKey()))) {
-            ComposePorts.likelyHttp(main.getValue().ports).ifPresent(port -> out.serveHttp(main.getValue(), port));
-        }
-        if (!out.servesHttp()) {
-            out.skip(
-                    "services",
-                    "the app has no route, because no HTTP port is published on a public address; to choose one, delete vt.toml and launch with --port");
-        } else if (options.port() == null && !out.lostRestrictions.isEmpty()) {
-            out.withdrawHttpRoute();
-            out.skip(
-                    "services",
-                    "the app has no route, because these settings may restrict access and were not carried over: "
-                            + String.join(", ", out.lostRestrictions)
-                            + "; delete vt.toml, then correct them and launch again, or launch with --port to publish the app without them");
-        }
-    }
-
-    private void reportDifferences(String name, ProcessDraft process) {
-        if (database != null) {
-            database.reportOtherUses(services.path(name), process);
-        }
-        Section service = services.table(name);
-        service.items("ports").stream()
-                .flatMap(entry -> ComposePorts.parse(entry).stream())
-                .map(Published::port)
-                .distinct()
-                .filter(port -> !out.isRouted(process, port))
-                .forEach(port -> out.skip(
-                        service.path("ports"),
-                        "only the app's processes reach port " + port + "; add a route if it must be public"));
-        service.use("container_name");
-        Stream.of(name, Objects.toString(service.peek("container_name"), name))
-                .distinct()
-                .filter(alias -> !alias.equalsIgnoreCase(process.name)
-                        && (environment.mentions(alias) || alias.equals(name) && !process.ports.isEmpty()))
-                .forEach(alias -> out.skip(
-                        services.path(name),
-                        "the name " + alias + " does not resolve; use " + process.name
-                                + " in variables, secrets and files"));
-    }
-
     private void reportRest() {
-        if (!unlimited.isEmpty()) {
-            out.skip(
-                    "services",
-                    "a process needs a memory limit, and is killed above it; 512Mi was chosen for "
-                            + String.join(", ", unlimited));
-        }
         root.use("version", "name");
-        Stream.concat(Stream.of(root), processes.keySet().stream().map(services::table))
-                .forEach(section -> section.keys().stream()
-                        .filter(key -> key.startsWith("x-"))
-                        .forEach(section::use));
         Section volumes = root.table("volumes");
         for (String name : volumes.keys()) {
-            // The options of a volume, such as its driver, remain unused.
             volumes.table(name).use("name");
-            volumes.use(name);
+            ComposeLosses.review(volumes.table(name), out);
         }
-        out.skipUnused(root, ComposeLosses::consequence);
+        ComposeLosses.report(root, out);
     }
 }

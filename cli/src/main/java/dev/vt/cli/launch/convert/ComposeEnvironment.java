@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the variables, env files and secrets of Compose services. Only the variables that are certainly not secret reach the manifest. */
@@ -53,15 +53,24 @@ final class ComposeEnvironment {
         table.useAll();
         Map<String, String> fromFiles = envFiles(service, path -> {
             out.lostRestrictions.add(service.path("env_file"));
-            out.skip(
+            out.lose(
                     service.path("env_file"),
                     project.shown(path)
-                            + " does not exist, so its variables are missing; create it, delete vt.toml and launch again");
+                            + " does not exist, so its variables are missing; create it");
         });
         changes.urls().forEach(fromFiles::remove);
         fromFiles.replaceAll(changes.values()::getOrDefault);
         table.keys().forEach(fromFiles::remove);
-        fromFiles.forEach((name, value) -> secret(service.path("env_file"), process, name, value));
+        fromFiles.forEach((name, value) -> {
+            if (Credentials.isSetting(name, value)) {
+                variable(service.path("env_file"), process, name, value);
+            } else {
+                secret(service.path("env_file"), process, name, value);
+            }
+        });
+        Stream.concat(fromFiles.keySet().stream(), table.keys().stream())
+                .filter(name -> name.matches("(?i).*TRUST.*PROX.*"))
+                .forEach(name -> out.skip(table.path(name), "proxies do not connect from Docker's address ranges; check the value"));
         List<String> optional = new ArrayList<>();
         for (String name : table.keys()) {
             if (changes.urls().contains(name)) {
@@ -76,9 +85,11 @@ final class ComposeEnvironment {
                         value instanceof Withheld ? new Withheld.Credential(changed) : changed);
             } else if (value != null) {
                 variable(table.path(name), process, name, value);
-            } else if (project.variables().containsKey(name) || Credentials.mayGuardAccess(name)) {
+            } else if (project.variables().containsKey(name)) {
                 variable(
                         table.path(name), process, name, Interpolation.resolve("${" + name + "}", project.variables()));
+            } else if (Credentials.mayGuardAccess(name)) {
+                out.lose(table.path(name), "it may guard access, and is unset, because .env lacks it and the shell is not read");
             } else {
                 optional.add(name);
             }
@@ -94,10 +105,9 @@ final class ComposeEnvironment {
         }
     }
 
-    /** Whether a variable or secret of any service contains this hostname. */
-    boolean mentions(String hostname) {
-        Pattern word = Pattern.compile("(?<![\\w.-])" + Pattern.quote(hostname) + "(?![\\w.-])");
-        return values.stream().anyMatch(value -> word.matcher(value).find());
+    /** Returns the values of all variables and secrets. */
+    String text() {
+        return String.join("\n", values);
     }
 
     private Map<String, String> envFiles(Section service, Consumer<String> missing) throws IOException {
@@ -105,6 +115,9 @@ final class ComposeEnvironment {
         for (Object entry : service.items("env_file")) {
             Map<?, ?> file = entry instanceof Map<?, ?> map ? map : Map.of("path", entry);
             String path = String.valueOf(file.get("path"));
+            if (file.get("format") != null) {
+                out.lose(service.path("env_file") + ":format", "quotes and $ in the values are interpreted");
+            }
             Optional<Map<String, String>> found = project.envFile(path);
             found.ifPresent(variables::putAll);
             if (found.isEmpty() && !"false".equals(String.valueOf(file.get("required")))) {
@@ -146,7 +159,7 @@ final class ComposeEnvironment {
 
     private void deliver(String path, ProcessDraft process, String name, byte @Nullable [] value) {
         if (out.secrets.deliver(process, name, value).isEmpty()) {
-            out.skip(path, name + " is not a valid name for a secret, so the process lacks it");
+            out.lose(path, name + " is not a valid name for a secret, so the process lacks it");
         }
     }
 
@@ -164,7 +177,7 @@ final class ComposeEnvironment {
             value = text.getBytes(StandardCharsets.UTF_8);
         } else {
             out.lostRestrictions.add(path);
-            out.skip(
+            out.lose(
                     path,
                     "the value of " + source + " was not found, so /run/secrets/" + name
                             + " is missing until you set it");

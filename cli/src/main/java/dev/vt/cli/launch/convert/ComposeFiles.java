@@ -1,112 +1,181 @@
 package dev.vt.cli.launch.convert;
 
+import dev.vt.cli.image.ProjectTree;
+import dev.vt.manifest.ProjectCopy;
+import dev.vt.manifest.SecretPatterns;
+import dev.vt.manifest.SecretReferences;
+import dev.vt.manifest.secrets.SecretBundle;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** Copies the configuration files that Compose services mount into the manifest. */
+/** Delivers the project files that services mount: small read-only texts as {@code files}, credentials as secrets, the rest as {@code copy}. */
 final class ComposeFiles {
     private static final int MAX_FILES = 32;
-
-    /** The manifest holds 64 KiB. */
-    private static final int MAX_BYTES = 40 << 10;
+    private static final int MAX_INLINE_BYTES = 32 << 10;
 
     private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i).*(?:\\.env|passw|secret|credential|\\.key|\\.pem|id_rsa|id_ed25519).*");
+            Pattern.compile("(?i).*(?:\\.env|passw|secret|credential|\\.key|\\.pem|\\.p12|\\.pfx|\\.jks|id_rsa|id_ed25519).*");
+
+    /** The patterns for credentials match most source code, so in a directory they apply only to files that may be configuration. */
+    private static final Pattern CODE = Pattern.compile(
+            "(?i)(?!.*(?:config|settings|secret)).*\\.(?:php|py|rb|[cm]?[jt]sx?|s?css|html?|md|map|svg|png|jpe?g|gif|twig|vue|po|lock)");
+
+    private static final Pattern DATA_DIRECTORY =
+            Pattern.compile("/var/(?:lib|log)/.*|.*[/_-](?:data|db|uploads?|media|storage|logs?|backups?)");
+    private static final Pattern DATA_FILE = Pattern.compile(".*\\.(?:db|sqlite3?|rdb|aof|wt)|PG_VERSION|ibdata1");
 
     private final ComposeProject project;
+    private final Path manifestDirectory;
     private final Conversion out;
-    private int bytes;
+    private final StringBuilder texts = new StringBuilder();
+    private long inlineBytes;
 
-    ComposeFiles(ComposeProject project, Conversion out) {
+    ComposeFiles(ComposeProject project, Path manifestDirectory, Conversion out) {
         this.project = project;
+        this.manifestDirectory = manifestDirectory.toAbsolutePath().normalize();
         this.out = out;
     }
 
-    /** Copies a file, or all files of a directory, or reports why it does not and returns false. */
-    boolean copy(ProcessDraft process, String path, String source, String target) throws IOException {
-        Path root = project.path(source);
-        Optional<String> obstacle = Optional.of("it is outside the directory of the Compose file");
+    /** Returns the configuration that was read, without comment lines. It contains secrets. */
+    String text() {
+        return texts.toString().replaceAll("(?m)^[ \\t]*#.*", "");
+    }
+
+    void missing(ComposeMount mount, String reason) {
+        out.lose(mount.id(), mount.source() + " was not copied: " + reason);
+        ComposeRestrictions.mountLost(mount.service(), mount.target(), out);
+    }
+
+    /**
+     * @param persists whether a volume is mounted at the target
+     * @param stored all mounts of volumes
+     */
+    void copy(ComposeMount mount, boolean persists, boolean isFile, List<ComposeMount> stored) throws IOException {
+        Path root = project.path(mount.source());
+        boolean state = persists && (!isFile || DATA_FILE.matcher(mount.target()).matches());
+        if (!ComposeMount.within(mount.source(), ".")
+                || (Files.exists(root) && !root.toRealPath().startsWith(project.path(".").toRealPath()))) {
+            if (state) {
+                dataLeft(mount);
+            } else {
+                missing(mount, "it is outside the directory of the Compose file");
+            }
+            return;
+        }
         if (!Files.exists(root)) {
-            obstacle = Optional.of("it does not exist");
-        } else if (root.toRealPath().startsWith(project.path(".").toRealPath())) {
-            obstacle = copyAll(process, path, root, target);
+            if (!state) {
+                missing(mount, "it does not exist");
+            }
+            return;
         }
-        out.skip(
-                path,
-                obstacle.map(reason -> target + " has only what the image contains, because " + source
-                                + " was not copied: " + reason)
-                        .orElse(source + " was copied into vt.toml; make later changes there"));
-        return obstacle.isEmpty();
-    }
-
-    private Optional<String> copyAll(ProcessDraft process, String path, Path root, String target) throws IOException {
         List<Path> files;
-        try (Stream<Path> all = Files.walk(root)) {
-            files = all.filter(file -> !Files.isDirectory(file))
-                    .limit(MAX_FILES + 1)
-                    .sorted()
-                    .toList();
-        }
-        if (process.files.size() + files.size() > MAX_FILES) {
-            return Optional.of("it has too many files; put them into an image");
-        }
-        List<TomlTable> tables = new ArrayList<>();
-        Map<TomlTable, Path> confidential = new LinkedHashMap<>();
-        int size = 0;
-        for (Path file : files) {
-            if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) || bytes + size + Files.size(file) > MAX_BYTES) {
-                return Optional.of("it is too large or is a link; put it into an image");
+        try {
+            files = ProjectTree.list(root).stream().filter(file -> Files.isRegularFile(file)).toList();
+        } catch (AccessDeniedException ownedByContainer) {
+            if (state) {
+                dataLeft(mount);
+            } else {
+                missing(mount, "it is not readable");
             }
-            Optional<String> text = text(file);
-            if (text.isEmpty()) {
-                return Optional.of("it is not text; put it into an image");
-            }
-            String guestPath = file.equals(root) ? target : target + "/" + root.relativize(file);
-            TomlTable table = new TomlTable()
-                    .set("path", guestPath)
-                    .set("executable", Optional.of(true).filter(_ -> Files.isExecutable(file)))
-                    .set("content", text.get());
-            if (SECRET_NAME.matcher(String.valueOf(file.getFileName())).matches()
-                    || Credentials.inFile(text.get())
-                    || text.get().contains("PRIVATE KEY-----")) {
-                confidential.put(table.set("content", ""), file);
-            }
-            Optional<String> error = Conversion.error(table.render("[[processes.p.files]]"));
-            if (error.isPresent()) {
-                return error;
-            }
-            size += text.get().getBytes(StandardCharsets.UTF_8).length;
-            tables.add(table);
+            return;
         }
-        Substitutions secrets = new Substitutions(out, process, Map.of());
-        for (Map.Entry<TomlTable, Path> entry : confidential.entrySet()) {
-            String name = String.valueOf(entry.getValue().getFileName());
-            String reference = secrets.hide(path, name, Files.readString(entry.getValue()));
-            entry.getKey().set("content", reference);
-            out.skip(
-                    path,
-                    name + " may contain a credential, so its text is stored as a secret, and vt.toml has "
-                            + reference);
+        List<Path> content = files.stream().filter(file -> file.toFile().length() > 0 && !name(file).equals(".gitignore")).toList();
+        if (persists && content.isEmpty()) {
+            return;
         }
-        bytes += size;
-        process.files.addAll(tables);
-        return Optional.empty();
+        if (persists && ((!isFile && DATA_DIRECTORY.matcher(mount.target()).matches())
+                || content.stream().anyMatch(file -> DATA_FILE.matcher(name(file)).matches() || !Files.isReadable(file)))) {
+            dataLeft(mount);
+            return;
+        }
+        deliver(mount, root, files, persists, stored);
     }
 
-    private static Optional<String> text(Path file) throws IOException {
+    private void dataLeft(ComposeMount mount) {
+        out.lose(mount.id(), "its existing data is not copied, so " + mount.target() + " starts empty; to fill it, see vt volumes upload --help");
+    }
+
+    private void deliver(ComposeMount mount, Path root, List<Path> files, boolean persists, List<ComposeMount> stored) throws IOException {
+        boolean single = !Files.isDirectory(root);
+        long size = files.stream().mapToLong(file -> file.toFile().length()).sum();
+        // Unlike a copy, files do not hide what the image has in a directory.
+        boolean inline = !persists
+                && (single || mount.target().equals("/docker-entrypoint-initdb.d"))
+                && mount.process().files.size() + files.size() <= MAX_FILES / 2
+                && inlineBytes + size <= MAX_INLINE_BYTES;
+        boolean complete = inline;
+        for (Path file : files) {
+            String path = single ? mount.target() : mount.target() + "/" + root.relativize(file);
+            if (!single && (Files.isSymbolicLink(file) || CODE.matcher(name(file)).matches())) {
+                complete = false;
+                continue;
+            }
+            Optional<String> text = read(file);
+            text.ifPresent(found -> texts.append(found).append('\n'));
+            boolean secret = SECRET_NAME.matcher(name(file)).matches() || text.filter(ComposeFiles::hasCredential).isPresent();
+            if (text.isPresent() && (inline || secret) && mount.process().files.size() < MAX_FILES) {
+                boolean inVolume = !inline && stored.stream()
+                        .anyMatch(other -> other.process().equals(mount.process()) && ComposeMount.within(path, other.target()));
+                write(mount, (inVolume ? ProjectCopy.STAGING : "") + path, secret ? hide(mount, name(file), text.get()) : text.get(), Files.isExecutable(file));
+            } else {
+                complete = false;
+                if (secret) {
+                    out.lose(mount.id() + ":credentials", "files that may contain credentials are too large, too many or binary for secrets, so they are stored in an image in the org's registry");
+                }
+            }
+        }
+        inlineBytes += inline ? size : 0;
+        if (!complete) {
+            String source = manifestDirectory.relativize(root).toString();
+            mount.process().copies.add(new TomlTable().set("source", source.isEmpty() ? "." : source).set("path", mount.target()));
+        }
+    }
+
+    /** Delivers the {@code content} of a config. */
+    void content(ComposeMount mount, Object content, boolean executable) throws IOException {
+        Substitutions secrets = new Substitutions(out, mount.process(), project.variables());
+        String text = secrets.text(mount.service().path("configs"), content);
+        texts.append(text).append('\n');
+        write(mount, mount.target(), hasCredential(text)
+                ? SecretReferences.replace(text, SecretReferences::to, part -> hide(mount, mount.source(), part))
+                : text, executable);
+    }
+
+    private static void write(ComposeMount mount, String path, String content, boolean executable) {
+        mount.process().files.removeIf(file -> path.equals(file.get("path")));
+        mount.process().files.add(new TomlTable()
+                .set("path", path)
+                .set("executable", Optional.of(true).filter(_ -> executable))
+                .set("content", content));
+    }
+
+    private String hide(ComposeMount mount, String name, String text) {
+        String reference = new Substitutions(out, mount.process(), Map.of()).hide(mount.id(), name, text);
+        out.harmless(mount.id(), name + " may contain a credential, so its text is stored as " + reference);
+        return reference;
+    }
+
+    private static boolean hasCredential(String text) {
+        return Credentials.inFile(text) || text.contains("PRIVATE KEY-----") || SecretPatterns.find(text).isPresent();
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    /** Empty if the file is binary, or too large for a secret. */
+    private static Optional<String> read(Path file) throws IOException {
         try {
-            return Optional.of(Files.readString(file)).filter(text -> text.indexOf('\0') < 0);
+            return Files.size(file) > SecretBundle.MAX_VALUE_BYTES
+                    ? Optional.empty()
+                    : Optional.of(Files.readString(file)).filter(text -> text.indexOf('\0') < 0);
         } catch (CharacterCodingException binary) {
             return Optional.empty();
         }

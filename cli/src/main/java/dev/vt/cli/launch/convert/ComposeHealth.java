@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class ComposeHealth {
     private static final ImageHealthCheck NOTHING = new ImageHealthCheck(List.of(), 0, 0, 0, 0);
 
+    private static final long DEFAULT_STARTUP_SECONDS = 120;
+    private static final long DEFAULT_PROGRESS_SECONDS = 600;
+
     private ComposeHealth() {}
 
     /** @param awaited whether another service waits for this one to be healthy */
@@ -23,7 +26,7 @@ final class ComposeHealth {
         Section check = service.table("healthcheck");
         List<String> test = check.texts("test");
         if (check.keys().isEmpty() && ofImage == null
-                || check.text("disable").equals(Optional.of("true"))
+                || check.matching("disable", "true|false", "true or false").equals(Optional.of("true"))
                 || test.equals(List.of("NONE"))) {
             check.useAll();
             return;
@@ -37,9 +40,14 @@ final class ComposeHealth {
                         words.stream().map(word -> secrets.text(path, word)).toList());
             case Object line -> ImageHealthCheck.command(List.of("CMD-SHELL", secrets.text(path, line)));
         };
+        if (command.isEmpty() && check.peek("test") == null) {
+            check.useAll();
+            return;
+        }
+        if (command.isEmpty()) {
+            throw SourceFile.invalid(path + " must be NONE, or CMD or CMD-SHELL with a command");
+        }
         Optional<String> obstacle = CommandCheck.formObstacle(command)
-                .or(() -> Optional.of("the test is not CMD or CMD-SHELL with a command")
-                        .filter(_ -> command.isEmpty()))
                 // Docker only marks a worker unhealthy that fails the check of its image's server; vt would stop it.
                 .or(() -> Optional.of("it is the HEALTHCHECK of the image, and the service has its own command")
                         .filter(_ -> check.keys().isEmpty()
@@ -56,18 +64,28 @@ final class ComposeHealth {
             return;
         }
         // A starting instance is checked every second anyway.
-        check.use("start_interval", "test");
+        Optional<Integer> _ = seconds(check, "start_interval");
+        check.use("test");
         ImageHealthCheck merged = new ImageHealthCheck(
                 secrets.withoutCredentials(path, command),
                 seconds(check, "interval").orElse(inherited.intervalSeconds()),
                 seconds(check, "timeout").orElse(inherited.timeoutSeconds()),
                 seconds(check, "start_period").orElse(inherited.startPeriodSeconds()),
-                check.scalar("retries", Values.integer(1, CommandCheck.MAX_RETRIES))
+                check.strict("retries", Values.integer(0, Integer.MAX_VALUE), "a number")
                         .orElse(inherited.retries()));
         CommandCheck.write(process.health, merged, process.ports.stream().findFirst());
+        long startup = Math.min(CommandCheck.startupSeconds(merged), CommandCheck.MAX_SECONDS);
+        if (startup > DEFAULT_STARTUP_SECONDS) {
+            process.deploy.set("startup_timeout_seconds", startup);
+        }
+        // The dependents of the process make no progress either while it starts.
+        long progress = Math.min(startup + DEFAULT_STARTUP_SECONDS, CommandCheck.MAX_SECONDS);
+        if (progress > (out.deploy.get("progress_timeout_seconds") instanceof Long set ? set : DEFAULT_PROGRESS_SECONDS)) {
+            out.deploy.set("progress_timeout_seconds", progress);
+        }
     }
 
     private static Optional<Integer> seconds(Section check, String key) {
-        return check.scalar(key, Values.seconds("s", 0, CommandCheck.MAX_SECONDS));
+        return check.strict(key, Values.seconds("s", 0, Integer.MAX_VALUE), "a duration such as 1m30s");
     }
 }

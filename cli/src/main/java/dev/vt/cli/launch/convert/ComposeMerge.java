@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class ComposeMerge {
     private static final Set<String> REPLACED = Set.of("command", "entrypoint", "test");
 
+    private static final Set<String> MAPPINGS = Set.of("environment", "depends_on", "networks");
+
     private ComposeMerge() {}
 
     static Map<String, @Nullable Object> merge(Map<?, ?> base, Map<?, ?> override) {
@@ -52,7 +54,7 @@ final class ComposeMerge {
         if (key.equals("env_file") && value instanceof String file) {
             return List.of(file);
         }
-        if (!(value instanceof List<?> list) || !key.equals("environment") && !key.equals("depends_on")) {
+        if (!(value instanceof List<?> list) || !MAPPINGS.contains(key)) {
             return value;
         }
         Map<String, @Nullable Object> map = new LinkedHashMap<>();

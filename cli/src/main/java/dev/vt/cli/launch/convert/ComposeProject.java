@@ -55,10 +55,11 @@ final class ComposeProject {
             }
             document.put("services", extended);
         }
-        Map<String, String> variables = variables();
+        Map<String, String> variables = new HashMap<>(variables());
+        variables.putIfAbsent("PWD", ".");
         if (variables.containsKey("COMPOSE_FILE")) {
             out.lostRestrictions.add("COMPOSE_FILE");
-            out.skip(shown(".env"), "COMPOSE_FILE is not read, so the settings of its other files are missing");
+            out.lose("COMPOSE_FILE", "it is not read, so the settings of its other files are missing");
         }
         return new Section("", (Map<?, ?>) Objects.requireNonNull(interpolate(document, variables)));
     }
@@ -73,7 +74,9 @@ final class ComposeProject {
         String shown = shown(relative);
         if (!envFiles.containsKey(shown) && Files.isRegularFile(path(relative))) {
             try {
-                Dotenv dotenv = Dotenv.parse(InputFiles.bytes(path(relative), InputFiles.MAX_BYTES));
+                Map<String, String> outer = path(relative).equals(path(".env")) ? Map.of() : variables();
+                Dotenv dotenv = Dotenv.parseAsCompose(
+                        InputFiles.bytes(path(relative), InputFiles.MAX_BYTES), outer, Interpolation::expand);
                 dotenv.warnings().forEach(warning -> out.skip(shown + ":" + warning.line(), warning.message()));
                 envFiles.put(shown, dotenv.values());
                 out.sources.add(shown);

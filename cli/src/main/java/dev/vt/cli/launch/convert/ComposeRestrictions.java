@@ -2,7 +2,6 @@ package dev.vt.cli.launch.convert;
 
 import java.util.Collection;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes the settings of a Compose file without which a service may admit more visitors than it did. */
@@ -24,9 +23,9 @@ final class ComposeRestrictions {
         for (String name : services.keys()) {
             Section service = services.table(name);
             if (converted.contains(name) && !ComposePorts.isBacking(service)) {
-                Stream.of("configs", "extends")
-                        .filter(key -> service.peek(key) != null)
-                        .forEach(key -> out.lostRestrictions.add(service.path(key)));
+                if (service.peek("extends") != null) {
+                    out.lostRestrictions.add(service.path("extends"));
+                }
                 if (hasProxyRule(service.peek("labels"), services)) {
                     out.lostRestrictions.add(service.path("labels"));
                 }

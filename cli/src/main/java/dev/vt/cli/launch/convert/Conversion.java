@@ -1,5 +1,7 @@
 package dev.vt.cli.launch.convert;
 
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.manifest.BuildSpec;
 import dev.vt.manifest.Finding;
 import dev.vt.manifest.FindingCode;
@@ -7,11 +9,15 @@ import dev.vt.manifest.ManifestResult;
 import dev.vt.manifest.Manifests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -22,15 +28,19 @@ import org.jspecify.annotations.Nullable;
 /** The manifest that a converter builds, and what the user must add to it. Used by one thread. */
 public final class Conversion {
     static final String VOLUME_SIZE = "10Gi";
-    private static final int DEFAULT_PLAIN_PORT = 8080;
-
-    private record Web(ProcessDraft process, int port) {}
+    
 
     final TomlTable vars = new TomlTable();
     final TomlTable deploy = new TomlTable();
     final List<ProcessDraft> processes = new ArrayList<>();
-    private final Map<String, String> volumes = new LinkedHashMap<>();
-    private final List<TomlTable> routes = new ArrayList<>();
+    final Set<String> sharedVolumes = new TreeSet<>();
+    final Map<String, String> storage = new TreeMap<>();
+    final List<String> offers = new ArrayList<>();
+    final List<String> defaultMemory = new ArrayList<>();
+    private final Set<Loss> losses = new LinkedHashSet<>();
+    private final Set<String> notes = new LinkedHashSet<>();
+    final Map<String, String> volumes = new LinkedHashMap<>();
+    final List<RouteDraft> routes = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
     final SecretPool secrets = new SecretPool();
     final List<String> sources = new ArrayList<>();
@@ -50,8 +60,6 @@ public final class Conversion {
     PostgresService postgres;
 
     boolean needsDatabaseRole;
-
-    private @Nullable Web web;
 
     Conversion() {}
 
@@ -79,7 +87,7 @@ public final class Conversion {
     }
 
     public boolean servesHttp() {
-        return web != null;
+        return routes.stream().anyMatch(RouteDraft::usesAppHostname);
     }
 
     /** Returns one line for each setting that was not carried over. No line contains a variable's value. */
@@ -102,8 +110,62 @@ public final class Conversion {
         return List.copyOf(sources);
     }
 
-    void skip(String path, String reason) {
+    /** Returns the part of {@link #skipped} that the user must accept. */
+    public List<Loss> losses() {
+        return List.copyOf(losses);
+    }
+
+    /** Returns the part of {@link #skipped} that is neither a loss nor harmless. */
+    public List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Returns the private HTTP ports that have no route, as {@code SERVICE:PORT}. */
+    public List<String> offers() {
+        return List.copyOf(offers);
+    }
+
+    /** Returns where each mounted directory or file is stored, as {@code VOLUME} or {@code VOLUME/SUBPATH}. */
+    public Map<String, String> storage() {
+        return Collections.unmodifiableMap(storage);
+    }
+
+    /** Returns the processes for which the source sets no memory limit. */
+    public List<String> defaultMemoryProcesses() {
+        return List.copyOf(defaultMemory);
+    }
+
+    /** Describes each route in one line. */
+    public List<String> routeLines(@Nullable String hostname) {
+        return RouteDraft.resolve(routes, hostname).stream().map(RouteDraft::describe).toList();
+    }
+
+    /** @throws CliException if a loss is not among the accepted ids */
+    public void requireAccepted(Collection<String> ids, String hint) {
+        List<String> open = losses.stream()
+                .filter(loss -> !ids.contains(loss.id()))
+                .map(Loss::toString)
+                .toList();
+        if (!open.isEmpty()) {
+            throw new CliException(CliError.usage(
+                    "confirmation_required",
+                    "the stack would lose data, protection or a service: " + String.join(". ", open),
+                    hint));
+        }
+    }
+
+    void harmless(String path, String reason) {
         skipped.add(path + ": " + reason);
+    }
+
+    void skip(String path, String reason) {
+        harmless(path, reason);
+        notes.add(path + ": " + reason);
+    }
+
+    void lose(String id, String reason) {
+        harmless(id, reason);
+        losses.add(new Loss(id, reason));
     }
 
     /** @param consequence what follows from ignoring the key at a path */
@@ -123,7 +185,7 @@ public final class Conversion {
         return process;
     }
 
-    private static String unique(String name, Predicate<String> taken) {
+    static String unique(String name, Predicate<String> taken) {
         String candidate = name;
         for (int n = 2; taken.test(candidate); n++) {
             candidate = name.substring(0, Math.min(name.length(), 28)).replaceFirst("-$", "") + "-" + n;
@@ -175,23 +237,16 @@ public final class Conversion {
     /** Routes the app's hostname to a port. Returns false if another port already has it. */
     boolean serveHttp(ProcessDraft process, int port) {
         process.ports.add(port);
-        if (web == null) {
-            web = new Web(process, port);
+        RouteDraft route = RouteDraft.https(process, port);
+        if (!servesHttp()) {
+            routes.addFirst(route);
         }
-        return web.equals(new Web(process, port));
-    }
-
-    void withdrawHttpRoute() {
-        web = null;
+        return routes.contains(route);
     }
 
     void serveTcp(ProcessDraft process, int port, int listenPort) {
         process.ports.add(port);
-        routes.add(route(process, port).set("listen_port", listenPort).set("kind", "tcp_raw"));
-    }
-
-    boolean isRouted(ProcessDraft process, int port) {
-        return new Web(process, port).equals(web);
+        routes.add(new RouteDraft(RouteDraft.Kind.TCP_RAW, process, port, listenPort, "", ""));
     }
 
     void mount(ProcessDraft process, String path, String volume, String size, TomlTable mount) {
@@ -221,14 +276,14 @@ public final class Conversion {
     }
 
     /** Mounts a new volume that is named after the process and the directory. */
-    void mountData(ProcessDraft process, String path, String directory) {
+    private void mountData(ProcessDraft process, String path, String directory) {
         String name = Values.name(process.name + "-" + directory.replaceFirst(".*/(?=.)", ""))
                 .orElseThrow();
         mount(process, path, unique(name, volumes::containsKey), VOLUME_SIZE, new TomlTable().set("path", directory));
     }
 
     /** Gives each {@code VOLUME} of the image a volume, unless the process has a mount above or below it. */
-    void mountImageVolumes(ProcessDraft process, String path, List<String> directories) {
+    private void mountImageVolumes(ProcessDraft process, String path, List<String> directories) {
         for (String declared : directories) {
             String directory = declared.replaceFirst("(.)/+$", "$1");
             if (process.mounts.stream()
@@ -236,13 +291,7 @@ public final class Conversion {
                     .anyMatch(mount -> mount.startsWith(directory + "/") || (directory + "/").startsWith(mount))) {
                 continue;
             }
-            if (process.replicas > 1) {
-                skip(
-                        path,
-                        "the data in " + directory + " is lost at each restart, because replicas cannot have volumes");
-            } else {
-                mountData(process, path, directory);
-            }
+            mountData(process, path, directory);
         }
     }
 
@@ -254,14 +303,15 @@ public final class Conversion {
         return process.mounts.stream()
                         .map(mount -> mount.render("[[processes." + processName + ".mounts]]"))
                         .collect(Collectors.joining())
-                + renderVolumes(conversion.volumes);
+                + conversion.renderVolumes(conversion.volumes);
     }
 
-    private static String renderVolumes(Map<String, String> sizes) {
+    private String renderVolumes(Map<String, String> sizes) {
         return sizes.entrySet().stream()
                 .map(volume -> new TomlTable()
                         .set("name", volume.getKey())
                         .set("size", volume.getValue())
+                        .set("shared", Optional.of(true).filter(_ -> sharedVolumes.contains(volume.getKey())))
                         .render("[[volumes]]"))
                 .collect(Collectors.joining());
     }
@@ -273,26 +323,12 @@ public final class Conversion {
                 .append(new TomlTable()
                         .set("ref", Optional.ofNullable(imageRef))
                         .render("[image]"))
-                .append(imageRef == null ? BuildSettings.render(build) : "")
+                .append(imageRef == null ? BuildSettings.render(build, "image") : "")
                 .append(vars.render("[env.vars]"));
         processes.forEach(process -> out.append(process.render(secrets.selection(process))));
         out.append(deploy.render("[deploy]"));
         out.append(renderVolumes(volumes));
-        if (web != null) {
-            TomlTable route = route(web.process(), web.port());
-            if (hostname == null) {
-                route.set("listen_port", web.port() < 1024 ? DEFAULT_PLAIN_PORT : web.port())
-                        .set("kind", "tcp_raw");
-            } else {
-                route.set("hostname", hostname).set("kind", "http");
-            }
-            out.append(route.render("[[routes]]"));
-        }
-        routes.forEach(route -> out.append(route.render("[[routes]]")));
+        RouteDraft.resolve(routes, hostname).forEach(route -> out.append(route.render()));
         return out.toString();
-    }
-
-    private static TomlTable route(ProcessDraft process, int port) {
-        return new TomlTable().set("process", process.name).set("port", port);
     }
 }

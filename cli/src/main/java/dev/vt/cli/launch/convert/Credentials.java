@@ -26,6 +26,14 @@ final class Credentials {
                 || VALUE.matcher(value).find();
     }
 
+    /** Whether an entry of an env file is certainly a setting. All others are treated as secrets. */
+    static boolean isSetting(String name, String value) {
+        return value.matches("(?i)|true|false|null")
+                || (value.matches("(?i)yes|no|on|off|\\d{1,3}") && !mayGuardAccess(name))
+                || (value.matches("[\\w./-]{1,40}")
+                        && name.matches("(?i)(.*_)?(DRIVER|CONNECTION|HOST|PORT|LEVEL|ENV|TZ|LANG|LOCALE|MODE|TYPE|VERSION|TIMEOUT|P?[UG]ID)"));
+    }
+
     /** Whether a service may admit more clients when this variable is unset. */
     static boolean mayGuardAccess(String name) {
         return name.matches("(?i).*(?:PASS|PWD|_PW$|AUTH(?!OR)|TOKEN|SECRET|KEY).*");

@@ -28,7 +28,7 @@ final class FlyConverter {
         Section build = root.table("build");
         out.image = build.text("image").orElse(null);
         if (out.image == null) {
-            BuildSettings.convert(out, build, "", "build-target");
+            out.build = BuildSettings.convert(out, build, "", "build-target");
         }
         Section env = root.table("env");
         for (String name : env.keys()) {

@@ -46,6 +46,16 @@ final class Interpolation {
         return new Interpolation(variables, hiding).expand(value.source(), 0);
     }
 
+    /** Expands a value of an env file, in which an unset variable is empty. */
+    static String expand(String value, Map<String, String> variables, Runnable onUnset) {
+        Interpolation one = new Interpolation(variables, (_, known) -> Objects.requireNonNullElse(known, ""));
+        String text = one.expand(value, 0);
+        if (one.missing != null) {
+            onUnset.run();
+        }
+        return text;
+    }
+
     private String expand(String value, int depth) {
         StringBuilder out = new StringBuilder();
         Matcher reference = REFERENCE.matcher(value);
@@ -89,7 +99,7 @@ final class Interpolation {
         }
         // A default may contain variables that are already hidden.
         return SecretReferences.replace(value, SecretReferences::to, part -> {
-            boolean hidden = Credentials.inVariable(name, part);
+            boolean hidden = !(name.equals("PWD") && part.equals(".")) && Credentials.inVariable(name, part);
             credential |= hidden;
             return hidden ? hiding.apply(name, part) : part;
         });

@@ -55,6 +55,19 @@ final class Section {
         return result;
     }
 
+    /** Like {@link #scalar}, but a value that cannot be converted is an error. */
+    <T> Optional<T> strict(String key, Function<String, Optional<T>> convert, String expected) {
+        Optional<T> result = scalar(key, convert);
+        if (result.isEmpty() && values.get(key) != null && withheld(key).isEmpty()) {
+            throw SourceFile.invalid(path(key) + " must be " + expected);
+        }
+        return result;
+    }
+
+    Optional<String> matching(String key, String pattern, String expected) {
+        return strict(key, text -> Optional.of(text).filter(_ -> text.matches(pattern)), expected);
+    }
+
     Optional<String> text(String key) {
         return scalar(key, Optional::of);
     }
@@ -111,7 +124,7 @@ final class Section {
     /** Reports each key that was not used, in file order, with its path and the reason if its value is withheld. */
     void forEachUnused(BiConsumer<String, Optional<Withheld>> report) {
         for (String key : values.keySet()) {
-            if (!used.contains(key)) {
+            if (!used.contains(key) && values.get(key) != null && !key.startsWith("x-")) {
                 report.accept(path(key), withheld(key));
             }
             children.getOrDefault(key, List.of()).forEach(child -> child.forEachUnused(report));

@@ -42,13 +42,35 @@ public final class SourceFile {
      * @param service the only service to convert, with those that share its image; null for all
      * @param port the HTTP port, or null to recognize it
      * @param databaseHost the managed database that replaces the PostgreSQL service; null to convert that like any other
+     * @param publish the private ports that get a route, as {@code SERVICE:PORT[=HOSTNAME][/PATH]}
+     * @param storage the {@link Conversion#storage} of earlier conversions
      */
     public record Options(
             Path directory,
             @Nullable String service,
             @Nullable Integer port,
             @Nullable String databaseHost,
-            ImageFacts.Source images) {}
+            ImageFacts.Source images,
+            List<String> publish,
+            Map<String, String> storage) {
+        public Options {
+            publish = List.copyOf(publish);
+            storage = Map.copyOf(storage);
+        }
+
+        public Options(
+                Path directory,
+                @Nullable String service,
+                @Nullable Integer port,
+                @Nullable String databaseHost,
+                ImageFacts.Source images) {
+            this(directory, service, port, databaseHost, images, List.of(), Map.of());
+        }
+
+        public Options with(List<String> published, Map<String, String> stored) {
+            return new Options(directory, service, port, databaseHost, images, published, stored);
+        }
+    }
 
     /** @param name the file's name in messages and suggested commands */
     public static Conversion convert(Path file, String name, Options options) throws IOException {

@@ -36,6 +36,10 @@ final class TomlTable {
         return values.get(key);
     }
 
+    void rename(String key, String newKey) {
+        set(newKey, Optional.ofNullable(values.remove(key)));
+    }
+
     boolean isEmpty() {
         return values.isEmpty();
     }

@@ -52,6 +52,13 @@ public final class Values {
         };
     }
 
+    /** Converts a limit of Docker, and raises it to what a VM needs. */
+    static Optional<String> memory(String text) {
+        return size("").apply(text.replaceFirst("(?i)(?<=\\d)b$", ""))
+                .or(() -> Optional.of(Sizes.text(MIN_MEMORY_BYTES))
+                        .filter(_ -> text.matches("(?i)\\d{1,8}b?|\\d{1,5}kb?|\\d{1,2}mi?b?")));
+    }
+
     static Optional<BigDecimal> cores(String text) {
         return Optional.of(text)
                 .filter(number -> number.matches("[0-9]{1,2}(\\.[0-9]{1,3})?"))
