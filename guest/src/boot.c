@@ -32,6 +32,7 @@
 #include "net.h"
 #include "own_init.h"
 #include "process.h"
+#include "project_files.h"
 #include "relay.h"
 #include "secrets.h"
 #include "substitution.h"
@@ -296,6 +297,15 @@ static void after_secrets(const char *failure) {
             boot_fail("rootfs_build_failed", "file", "a file of the manifest could not be written");
             return;
         }
+    }
+    int kept = 0;
+    if (boot.options->pid1 && !project_files_install(PROJECT_FILES_STAGING, "/", &kept)) {
+        log_system("cannot copy the project's files into a volume: %s", strerror(errno));
+        boot_fail("rootfs_build_failed", "file", "the project's files could not be copied into a volume");
+        return;
+    }
+    if (kept > 0) {
+        log_system("project files that were changed in the volume and are not updated: %d; delete one to get the project's version", kept);
     }
     next_prestart();
 }

@@ -14,8 +14,8 @@ import java.util.Optional;
  * report the same findings for the same bytes.
  */
 public final class Manifests {
-    /** 64 KiB. */
-    public static final int MAX_BYTES = 64 << 10;
+    /** Half of what the event of a release holds, because normalization adds the defaults. */
+    public static final int MAX_BYTES = 128 << 10;
 
     private Manifests() {}
 
@@ -81,7 +81,7 @@ public final class Manifests {
                     "",
                     1,
                     1,
-                    "is " + utf8.length + " bytes long; at most 65536 are allowed",
+                    "is " + utf8.length + " bytes long; at most " + MAX_BYTES + " are allowed",
                     null)));
         }
         return switch (TomlDocument.read(utf8)) {

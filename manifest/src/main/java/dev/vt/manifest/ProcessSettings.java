@@ -27,6 +27,15 @@ public final class ProcessSettings {
         return values.has(key);
     }
 
+    public List<String> aliases() {
+        return EffectiveManifest.list(values.path("aliases"), String.class);
+    }
+
+    /** Whether the process has keys that agents and servers before feature level 6 would ignore. */
+    public boolean hasAliasesOrCopies() {
+        return values.has("aliases") || values.has("copy");
+    }
+
     /** Returns the input of {@code group_spec_hash}. A key that is not set is omitted, so a new key changes no hash. */
     public ObjectNode groupDocument() {
         ObjectNode out = Json.object();

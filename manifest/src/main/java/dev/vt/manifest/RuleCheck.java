@@ -50,6 +50,7 @@ final class RuleCheck {
         rules.processes.keySet().forEach(name -> new SubstitutionRules(rules.root, name, findings).check());
         new TaskRules(rules.root, rules.processes, findings).check();
         new DependencyRules(rules.processes, findings).check();
+        StackRules.check(rules.processes, findings);
         new RouteRules(rules.root, rules.processes, findings).check();
     }
 
@@ -86,6 +87,7 @@ final class RuleCheck {
 
     private void process(Fields process) {
         variables(process, "vars");
+        variables(process.sub("build"), "args");
         Fields restart = process.sub("restart");
         if (!restart.text("policy").map(Text::value).orElse("always").equals("on-failure")) {
             restart.any("max_retries")
@@ -179,7 +181,7 @@ final class RuleCheck {
         }
         long interval = health.whole("interval_seconds").map(Whole::value).orElse(10L);
         long timeout = health.whole("timeout_seconds").map(Whole::value).orElse(2L);
-        if (timeout > interval) {
+        if (timeout > interval && !type.equals("command")) {
             findings.add(
                     E_RANGE,
                     culprit(health, "timeout_seconds", "interval_seconds"),

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class HealthChecks {
     private static final Duration READY_UNCHECKED = Duration.ofSeconds(2);
     private static final Duration EARLY_PERIOD = Duration.ofSeconds(5);
-    /** For workloads from servers that do not send the manifest's value: the longest that a manifest may set. */
+    /** For workloads from servers that do not send the manifest's value: the longest that their manifests may set. */
     private static final int MAX_STARTUP_TIMEOUT_S = 1800;
     /** A declared port is reported as closed only after this time, so that an ordinary start reports nothing. */
     private static final int PORT_GRACE_S = 5;

@@ -67,6 +67,7 @@ final class HostInventory {
                                         DataDisk.CAPABILITY,
                                         GuestSetup.CAPABILITY,
                                         PlannedVm.SNAPSHOT_MIGRATION,
+                                        WorkloadSpec.STACK_CAPABILITY,
                                         SleepStatus.CAPABILITY))
                         .toList());
     }

@@ -314,6 +314,7 @@ public record NodeNetwork(
      * @param ports the ports that its process type declares, ascending
      * @param searchLabel the label in its DNS search domain; absent if that is the environment's current one
      * @param alias a second name for it
+     * @param otherNames further names of its process
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -324,7 +325,22 @@ public record NodeNetwork(
             boolean ready,
             List<Integer> ports,
             @Nullable String searchLabel,
-            @Nullable Alias alias) {
+            @Nullable Alias alias,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<String> otherNames) {
+        /** Creates a member whose process has one name. */
+        public Member(
+                String instanceId,
+                String process,
+                String address,
+                boolean ready,
+                List<Integer> ports,
+                @Nullable String searchLabel,
+                @Nullable Alias alias) {
+            this(instanceId, process, address, ready, ports, searchLabel, alias, List.of());
+        }
+
         /** Creates a member without an alias. */
         public Member(
                 String instanceId,
@@ -342,6 +358,7 @@ public record NodeNetwork(
         }
 
         public Member {
+            otherNames = List.copyOf(otherNames);
             ports = List.copyOf(ports);
         }
     }

@@ -44,6 +44,9 @@ public record WorkloadSpec(
         Lifecycle lifecycle,
         @Nullable Boot boot,
         @Nullable Startup startup) {
+    /** Reported with each driver by agents that resolve aliases and install project files. */
+    public static final String STACK_CAPABILITY = "aliases_and_copies";
+
     public static final String V1 = "v1";
     /** Adds {@code process.args}, {@code secrets.env} and {@code secrets.files}. */
     public static final String V2 = "v2";

@@ -77,6 +77,15 @@ public final class ImageBuild {
         }
     }
 
+    /** Returns the flags that also apply to the Dockerfile of a process. */
+    ImageBuild forProcess() {
+        ImageBuild flags = new ImageBuild();
+        flags.builder = builder;
+        flags.platform = platform;
+        flags.buildArguments = buildArguments;
+        return flags;
+    }
+
     /** Whether any build flag was given. */
     public boolean isRequested() {
         return dockerfile != null || !buildArguments.isEmpty() || stage != null || builder != null || platform != null;
@@ -181,7 +190,7 @@ public final class ImageBuild {
     }
 
     /** In a cluster with both architectures, this machine's is chosen, which needs no emulation. */
-    private static String platformOfNodes(Session session) {
+    static String platformOfNodes(Session session) {
         List<String> offered =
                 session.api().get("/v1/capabilities", "reading the nodes' platform").list("architectures").stream()
                         .flatMap(architecture -> architecture.text().stream())

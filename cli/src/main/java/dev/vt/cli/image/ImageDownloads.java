@@ -5,6 +5,7 @@ import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageReference;
+import dev.vt.images.Platform;
 import dev.vt.images.client.ImagePuller;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ public final class ImageDownloads {
         session.note("downloading image " + reference.repository());
         PushTarget registry = PushTarget.of(session, reference.registry(), new LoginOptions());
         try {
-            registry.pull(reference, puller, name);
+            registry.pull(reference, puller, Platform.LINUX_AMD64, name);
             return Optional.of(name);
         } catch (ImageException e) {
             if (registry.isBuiltIn()) {

@@ -5,6 +5,7 @@ import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.images.ImageException;
+import dev.vt.images.ImageLimits;
 import dev.vt.images.ImageReference;
 import dev.vt.images.OciDigest;
 import dev.vt.images.Platform;
@@ -12,6 +13,7 @@ import dev.vt.images.RegistryCredentials;
 import dev.vt.images.RegistryHost;
 import dev.vt.images.client.ImagePuller;
 import dev.vt.images.client.ImagePusher;
+import dev.vt.images.client.ImageResolver;
 import dev.vt.images.client.RegistryClient;
 import dev.vt.images.client.RegistryOptions;
 import dev.vt.images.client.RegistryRoute;
@@ -154,14 +156,23 @@ final class PushTarget {
     }
 
     /** @throws ImageException if the registry does not deliver the image */
-    void pull(ImageReference reference, ImagePuller into, String name) throws IOException, InterruptedException {
+    void pull(ImageReference reference, ImagePuller into, Platform platform, String name) throws IOException, InterruptedException {
         try (RegistryClient client =
                 isBuiltIn() ? new RegistryClient(OPTIONS) : new RegistryClient(OPTIONS, Retries.brief(wait -> {}))) {
             into.pull(
                     client,
                     client.repository(reference, external.orElseGet(this::token), route),
-                    Platform.LINUX_AMD64,
+                    platform,
                     name);
+        }
+    }
+
+    /** @throws ImageException if the registry has no such image */
+    OciDigest digest(ImageReference reference, Platform platform) throws InterruptedException {
+        try (RegistryClient client = new RegistryClient(OPTIONS)) {
+            return new ImageResolver(client, ImageLimits.DEFAULT)
+                    .resolve(client.repository(reference, external.orElseGet(this::token), route), platform)
+                    .digest();
         }
     }
 

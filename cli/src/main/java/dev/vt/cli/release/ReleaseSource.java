@@ -5,9 +5,11 @@ import dev.vt.cli.core.Target;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.image.ImageBuild;
+import dev.vt.cli.image.ProcessImages;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.manifest.ManifestFile;
 import dev.vt.manifest.BuildSpec;
+import dev.vt.manifest.LocalSources;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -82,7 +84,7 @@ public final class ReleaseSource {
     /** The body of {@code POST plan} that names this source without creating anything. */
     public Map<String, Object> planBody(Session session) throws IOException {
         return release == null
-                ? manifestBody(session, imageRef(session).orElseGet(() -> latestImage(session)))
+                ? manifestBody(session, imageRef(session).orElseGet(() -> latestImage(session)), null)
                 : Map.of("release_id", release(session).str("id"));
     }
 
@@ -106,7 +108,7 @@ public final class ReleaseSource {
         String ref = named.isPresent()
                 ? named.get()
                 : build.buildAndPush(session, repository, context(session), buildSettings(session));
-        return manifestBody(session, ref);
+        return manifestBody(session, ref, repository);
     }
 
     /** @param wanted id or number */
@@ -170,11 +172,18 @@ public final class ReleaseSource {
         return latest.str("image_ref").replaceFirst("@.*", "") + "@" + latest.str("image_digest");
     }
 
-    private Map<String, Object> manifestBody(Session session, String imageRef) throws IOException {
+    /** @param repository where the images of processes are pushed; null for a plan */
+    private Map<String, Object> manifestBody(Session session, String imageRef, @Nullable String repository) throws IOException {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("image_ref", imageRef);
         ManifestFile read = file(session);
         body.put("manifest", read == null ? "" : read.text());
+        if (read != null && !LocalSources.of(read.manifest()).isEmpty()) {
+            ProcessImages images = repository == null
+                    ? new ProcessImages(session, context(session), session.target().app().str("name"), null)
+                    : new ProcessImages(session, context(session), repository, build);
+            body.put("manifest", images.resolve(read.manifest(), imageRef).text());
+        }
         return body;
     }
 }

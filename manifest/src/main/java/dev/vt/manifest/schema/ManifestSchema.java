@@ -26,6 +26,8 @@ public final class ManifestSchema {
     public static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
     public static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]{0,127}");
 
+    public static final Pattern ALIAS = Pattern.compile("[a-z0-9_][a-z0-9_-]{0,62}(?:\\.[a-z0-9_][a-z0-9_-]{0,62}){0,7}");
+
     /** An OCI reference; a digest must be SHA-256. */
     public static final Pattern IMAGE_REF = Pattern.compile(
             "(?:(?:[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?(?:\\.[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)*"
@@ -40,7 +42,7 @@ public final class ManifestSchema {
     private static final Shape ARGV = new ListShape(text(1, 65_536), 1, 256);
     private static final Shape ARGUMENTS = new ListShape(text(0, 65_536), 0, 256);
     private static final Shape TASK_SECONDS = new IntegerShape(1, 86_400);
-    private static final Shape VARS = new MapShape("variable", VARIABLE, text(0, 65_536), 0, 512);
+    private static final Shape VARS = new MapShape("variable", VARIABLE, text(0, 65_536), 0, 1024);
     private static final Shape SECONDS_600 = new IntegerShape(1, 600);
     private static final Shape WORKDIR = formed(1, 1024, "/.*", "an absolute path");
     private static final Shape USER =
@@ -70,6 +72,33 @@ public final class ManifestSchema {
                             "A note for readers of the manifest. It does not change the description of the app in vt.")),
             "The app that this manifest belongs to.");
 
+    private static final Shape BUILD = table(
+                                            key(
+                                                    "context",
+                                                    text(1, 1024),
+                                                    "Directory to build, relative to the manifest. Defaults to that of the manifest."),
+                                            key(
+                                                    "dockerfile",
+                                                    text(1, 1024),
+                                                    "File to build, relative to the context. Defaults to Dockerfile or Containerfile."),
+                                            key("target", text(1, 128), "Stage of the Dockerfile to build."),
+                                            key("args", VARS, "Build arguments. Must not contain secrets."));
+
+    private static final KnownKey ALIASES = key(
+            "aliases",
+            new ListShape(formed(1, 127, ALIAS.pattern(), "a host name in lower case"), 1, 32),
+            "Other names by which the processes of the environment reach this one.");
+
+    private static final KnownKey COPY = key(
+            "copy",
+            new ListShape(
+                    table(
+                            key("source", text(1, 1024), "File or directory, relative to the manifest. Absent if the image already has it."),
+                            key("path", text(1, 1024), "Absolute path in the guest.").mandatory()),
+                    1,
+                    64),
+            "Project files that vt deploy adds to the image. In a volume, they replace only files that the process has not changed.");
+
     private static final KnownKey IMAGE = key(
                     "image",
                     table(
@@ -85,17 +114,7 @@ public final class ManifestSchema {
                                     .or("if_not_present"),
                             key(
                                     "build",
-                                    table(
-                                            key(
-                                                    "context",
-                                                    text(1, 1024),
-                                                    "Directory to build, relative to the manifest. Defaults to that of the manifest."),
-                                            key(
-                                                    "dockerfile",
-                                                    text(1, 1024),
-                                                    "File to build, relative to the context. Defaults to Dockerfile or Containerfile."),
-                                            key("target", text(1, 128), "Stage of the Dockerfile to build."),
-                                            key("args", VARS, "Build arguments. Must not contain secrets.")),
+                                    BUILD,
                                     "How vt deploy builds the image on your machine if no image is named.")),
                     "The image to run.")
             .or(Map.of());
@@ -233,17 +252,17 @@ public final class ManifestSchema {
                                     0,
                                     16),
                             "Request headers of an http check. Host defaults to the hostname of the process's route."),
-                    key("interval_seconds", new IntegerShape(1, 3600), "Time between checks.")
+                    key("interval_seconds", new IntegerShape(1, 86_400), "Time between checks.")
                             .or(10),
                     key(
                                     "timeout_seconds",
-                                    new IntegerShape(1, 3600),
-                                    "Time limit of one check. Must not exceed the interval.")
+                                    new IntegerShape(1, 86_400),
+ "Time limit of one check. Must not exceed the interval, except for a command check.")
                             .or(2),
                     key(
                                     "grace_period_seconds",
-                                    new IntegerShape(0, 3600),
-                                    "Time after start-up during which failed checks are ignored.")
+                                    new IntegerShape(0, 86_400),
+ "Time after start-up during which failed checks are ignored.")
                             .or(10),
                     key(
                                     "success_threshold",
@@ -252,8 +271,8 @@ public final class ManifestSchema {
                             .or(1),
                     key(
                                     "failure_threshold",
-                                    new IntegerShape(1, 100),
-                                    "Number of failed checks after which the instance is not ready.")
+                                    new IntegerShape(1, 10_000),
+ "Number of failed checks after which the instance is not ready.")
                             .or(3)),
             "Readiness check. Without one, an instance is ready when it has run for 2 s and its ports accept connections.");
 
@@ -383,11 +402,11 @@ public final class ManifestSchema {
                             new IntegerShape(0, 10),
                             "Maximum number of instances below the desired count during a rollout.")
                     .or(0),
-            key("startup_timeout_seconds", new IntegerShape(5, 1800), "Time limit for a new instance to become ready.")
+            key("startup_timeout_seconds", new IntegerShape(5, 86_400), "Time limit for a new instance to become ready.")
                     .or(120),
             key(
                             "progress_timeout_seconds",
-                            new IntegerShape(30, 7200),
+                            new IntegerShape(30, 86_400),
                             "The deploy fails if it makes no progress for this long.")
                     .or(600),
             key(
@@ -452,7 +471,7 @@ public final class ManifestSchema {
                                             "Image of this process. Defaults to that of the app."),
                                     key(
                                                     "depends_on",
-                                                    new ListShape(PROCESS_NAME, 0, 16),
+ new ListShape(PROCESS_NAME, 0, 64),
                                                     "Processes that must be ready before a new version of this one starts. One whose restart policy is never must have exited with code 0.")
                                             .outsideGroupHash(),
                                     key(
@@ -493,9 +512,11 @@ public final class ManifestSchema {
                                     STOP,
                                     PLACEMENT.outsideGroupHash(),
                                     PROCESS_DEPLOY.outsideGroupHash(),
-                                    unsupported("build", "use [image.build], or set image.ref")),
+                                    ALIASES,
+                                    COPY,
+                                    key("build", BUILD, "How vt deploy builds the image of this process on your machine.")),
                             1,
-                            16),
+                            64),
                     "One table per process type.")
             .mandatory("E_NO_PROCESS");
 
@@ -531,7 +552,7 @@ public final class ManifestSchema {
                                     key("shared", new FlagShape(), "Let several processes, replicas and tasks of the environment mount the volume."),
                                     BACKUP_ENABLED),
                             0,
-                            16),
+                            128),
                     "Volumes created with the environment's first deploy.")
             .or(List.of());
 
@@ -620,7 +641,7 @@ public final class ManifestSchema {
                                                     "Overrides of the variables shared by all processes."),
                                             key(
                                                     "processes",
-                                                    new MapShape("process", NAME, processOverrides(), 0, 16),
+                                                    new MapShape("process", NAME, processOverrides(), 0, 64),
                                                     "Overrides of processes, by name."),
                                             DEPLOY.partial(),
                                             key(
@@ -634,8 +655,8 @@ public final class ManifestSchema {
                                                                             BACKUP_ENABLED.partial()),
                                                                     List.of("name", "filesystem", "shared")),
                                                             0,
-                                                            16),
-                                                    "Overrides of volumes, by name."),
+                                                            128),
+ "Overrides of volumes, by name."),
                                             ROUTES),
                                     List.of("schema_version", "app", "image", "environments")),
                             0,

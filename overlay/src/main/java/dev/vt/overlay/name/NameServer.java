@@ -165,7 +165,7 @@ public final class NameServer implements AutoCloseable {
             return;
         }
         Optional<Resolver.Client> client = resolver.admit(from, dualStack);
-        if (client.isPresent() && QueryAnswers.isOurs(query.getQuestion())) {
+        if (client.isPresent() && resolver.isOurs(client.get(), query.getQuestion())) {
             reply.send(resolver.answer(client.get(), query, stream));
         } else if (client.isPresent() && resolver.canForward() && forwards.tryAcquire()) {
             forwarders.execute(() -> {

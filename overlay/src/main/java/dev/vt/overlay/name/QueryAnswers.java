@@ -33,9 +33,14 @@ final class QueryAnswers {
 
     private QueryAnswers() {}
 
-    /** Returns whether the question is in the cluster's zone. Others are forwarded upstream. */
-    static boolean isOurs(Record question) {
-        return question.getName().subdomain(ZONE);
+    /** Returns whether the question is in the cluster's zone or for the address of an alias. Others are forwarded upstream. */
+    static boolean isOurs(Zone zone, Ipv6Prefix client, Record question) {
+        return question.getName().subdomain(ZONE) || aliasTarget(zone, client, question).isPresent();
+    }
+
+    private static Optional<String> aliasTarget(Zone zone, Ipv6Prefix client, Record question) {
+        return zone.aliasTarget(client, question.getName().toString(true).toLowerCase(Locale.ROOT))
+                .filter(_ -> question.getType() == Type.A || question.getType() == Type.AAAA);
     }
 
     /**
@@ -52,7 +57,7 @@ final class QueryAnswers {
                 : question.getName().relativize(ZONE).toString(true).toLowerCase(Locale.ROOT);
         Matcher service = SERVICE.matcher(relative);
         Optional<Integer> port = service.matches() ? Optional.of(Integer.valueOf(service.group(1))) : Optional.empty();
-        String target = service.matches() ? service.group(2) : relative;
+        String target = service.matches() ? service.group(2) : aliasTarget(zone, client, question).orElse(relative);
         if (!(zone.lookUp(client, target) instanceof Zone.Answer.Found found)
                 || port.map(wanted -> !found.ports().contains(wanted)).orElse(false)) {
             // The apex exists, without addresses.

@@ -97,6 +97,10 @@ public final class Resolver {
                         client, now.zone().members().ipv4(client).filter(_ -> dualStack && now.translating())));
     }
 
+    boolean isOurs(Client client, Record question) {
+        return QueryAnswers.isOurs(state.zone(), client.address(), question);
+    }
+
     /** Answers a query for a name in the zone. */
     byte[] answer(Client client, Message query, boolean stream) {
         Message answer = QueryAnswers.answer(

@@ -50,6 +50,10 @@ public final class Zone {
     private final long ttlSeconds;
     private final long negativeTtlSeconds;
     private final Map<String, List<Name>> names = new HashMap<>();
+    
+    /** The name of a process, by environment id and alias. */
+    private final Map<List<String>, String> aliases = new HashMap<>();
+
     private final Map<Ipv6Prefix, String> envOf = new HashMap<>();
     private final Map<Ipv6Prefix, String> formerSearchLabels = new HashMap<>();
     private final Map<String, List<Environment>> byFormerLabel = new HashMap<>();
@@ -123,6 +127,14 @@ public final class Zone {
             Set<Integer> ports = ports(process.members());
             add(name, new Name(process.envId(), process.nearest(regions), ports, process));
             add("instances." + name, new Name(process.envId(), process.ready(), ports, null));
+            Name records = names.getOrDefault(name, List.of()).getLast();
+            process.members().stream()
+                    .flatMap(member -> member.otherNames().stream())
+                    .distinct()
+                    .forEach(other -> {
+                        add(other + name.substring(process.process().length()), records);
+                        aliases.put(List.of(process.envId(), other), name);
+                    });
         }
         for (Allowance allowance : allowances) {
             reachable
@@ -194,6 +206,11 @@ public final class Zone {
                         clientEnv, renamed(name, label -> byFormerLabel.getOrDefault(label, List.of()).stream())))
                 .<Answer>map(found -> new Answer.Found(addresses(client, found), found.ports()))
                 .orElse(new Answer.Absent());
+    }
+
+    /** Returns the name in the zone that an alias of the client's environment stands for. musl adds no search domain to a name with a dot. */
+    Optional<String> aliasTarget(Ipv6Prefix client, String alias) {
+        return Optional.ofNullable(aliases.get(List.of(envOf.getOrDefault(client, ""), alias)));
     }
 
     private Optional<Name> visible(String clientEnv, Stream<Name> candidates) {

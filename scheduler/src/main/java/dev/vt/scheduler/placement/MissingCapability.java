@@ -19,6 +19,7 @@ record MissingCapability(String ability, String fix) {
             case "sleep" -> new MissingCapability("run processes with sleep_after", "upgrade vt");
             case "secret_substitution" -> new MissingCapability("run processes with substitute_secrets", "upgrade vt");
             case "tasks" -> new MissingCapability("run tasks", "upgrade vt");
+            case "aliases_and_copies" -> new MissingCapability("run processes with aliases or copy", "upgrade vt");
             default -> new MissingCapability("provide " + capability, "enable a driver with that capability");
         };
     }

@@ -19,6 +19,7 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.LocalSources;
 import dev.vt.manifest.Manifest;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,8 @@ public final class Releases {
              UNION ALL
              SELECT id, org_id, app_id, env_id, number, p.value ->> 'image_ref', p.value ->> 'image_digest', p.value -> 'resolved_digests'
              FROM releases, jsonb_each(process_images::jsonb) p) images""";
+
+    private static final int ALIASES_LEVEL = 6;
 
     /** A server below this level would start a process with the reference in place of the secret. */
     private static final int SUBSTITUTION_LEVEL = 6;
@@ -205,6 +208,16 @@ public final class Releases {
                             ErrorCode.NOT_SUPPORTED,
                             "substitute_secrets requires feature level " + SUBSTITUTION_LEVEL
                                     + ", which not all servers support yet")
+                    .withHint("run the same version on every server: vt cluster servers"));
+        }
+        if (!LocalSources.of(manifest).isEmpty()) {
+            throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "build and copy.source of a process need the files of the project")
+                    .withHint("vt deploy"));
+        }
+        if (manifest.effective("").processes().values().stream().anyMatch(process -> process.settings().hasAliasesOrCopies())
+                && new Clusters(state).require().featureLevel() < ALIASES_LEVEL) {
+            throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED,
+                            "aliases and copy require feature level " + ALIASES_LEVEL + ", which not all servers support yet")
                     .withHint("run the same version on every server: vt cluster servers"));
         }
     }

@@ -32,8 +32,10 @@ public final class EnvMembers {
             String address,
             boolean ready,
             List<Integer> ports,
-            String searchLabel) {
+            String searchLabel,
+            List<String> aliases) {
         public Placed {
+            aliases = List.copyOf(aliases);
             ports = List.copyOf(ports);
         }
     }
@@ -93,8 +95,11 @@ public final class EnvMembers {
                     row.getString("overlay_ipv6"),
                     false,
                     List.of(),
-                    row.getString("search_label"));
+                    row.getString("search_label"),
+                    List.of());
         }
+        Optional<EffectiveProcess.Found> process = processes.find(
+                handle, row.getString("release_id"), row.getString("env_name"), row.getString("process_type"));
         return new Placed(
                 row.getString("id"),
                 row.getString("env_id"),
@@ -102,16 +107,12 @@ public final class EnvMembers {
                 row.getString("overlay_ipv6"),
                 row.getString("desired_state").equals("running")
                         && row.getString("status").equals("ready"),
-                processes
-                        .find(
-                                handle,
-                                row.getString("release_id"),
-                                row.getString("env_name"),
-                                row.getString("process_type"))
+                process
                         .map(found -> found.process().ports().stream()
                                 .map(ProcessSpec.Port::internal)
                                 .toList())
                         .orElse(List.of()),
-                row.getString("search_label"));
+                row.getString("search_label"),
+                process.map(found -> found.process().settings().aliases()).orElse(List.of()));
     }
 }

@@ -98,7 +98,8 @@ record NetworkFacts(
             boolean ready,
             List<Integer> ports,
             String searchLabel,
-            NodeNetwork.@Nullable Alias alias) {
+            NodeNetwork.@Nullable Alias alias,
+            List<String> otherNames) {
         Placed(
                 String instanceId,
                 String envId,
@@ -107,7 +108,7 @@ record NetworkFacts(
                 boolean ready,
                 List<Integer> ports,
                 String searchLabel) {
-            this(instanceId, envId, processType, address, ready, ports, searchLabel, null);
+            this(instanceId, envId, processType, address, ready, ports, searchLabel, null, List.of());
         }
 
         Placed {

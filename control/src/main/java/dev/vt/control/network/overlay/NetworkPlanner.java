@@ -199,7 +199,8 @@ final class NetworkPlanner {
                             instance.ready(),
                             instance.ports().stream().distinct().sorted().toList(),
                             instance.searchLabel().equals(labels.get(instance.envId())) ? null : instance.searchLabel(),
-                            instance.alias()));
+                            instance.alias(),
+                            instance.otherNames()));
         }
         Egress limit = Egress.clusterLimit(config);
         return facts.environments().stream()

@@ -197,7 +197,8 @@ public final class NodeNetworks implements Sources.Networks {
                 instance.ready(),
                 instance.ports(),
                 instance.searchLabel(),
-                published.alias());
+                published.alias(),
+                instance.aliases());
     }
 
     private static Host host(Node node, List<Vms.Member> machines) {
