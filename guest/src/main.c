@@ -35,6 +35,7 @@
 #include "process.h"
 #include "template.h"
 #include "thrashing.h"
+#include "tools.h"
 
 enum {
     PORT_WAIT_MS = 10000,
@@ -401,6 +402,7 @@ static void reserve_standard_descriptors(void) {
 }
 
 int main(int argc, char **argv) {
+    tools_run(argc, argv);
     reserve_standard_descriptors();
     loop_init();
     if (argc > 1 && strcmp(argv[1], "--no-pid1") == 0) {
