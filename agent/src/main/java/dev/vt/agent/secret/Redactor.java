@@ -34,7 +34,7 @@ final class Redactor {
     }
 
     private static void add(String key, byte[] value, List<Pattern> patterns) {
-        if (value.length < MIN_LENGTH) {
+        if (value.length < MIN_LENGTH || OrdinarySettings.matches(key, value)) {
             return;
         }
         byte[] replacement = ("[redacted:" + key + "]").getBytes(StandardCharsets.US_ASCII);

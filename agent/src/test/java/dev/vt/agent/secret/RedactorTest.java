@@ -31,6 +31,23 @@ class RedactorTest {
         assertThat(redactor.apply(line)).isSameAs(line);
     }
 
+    @Test
+    void leavesOrdinarySettingsAloneButNotWeakPasswords() {
+        Redactor settings = Redactor.of("""
+                # VT_SECRETS_V1
+                ADMIN=sunshine
+                APP_NAME=Bookshelf
+                BUCKET_NAME=k3j4h5g6f7
+                DB_PASSWORD=postgres
+                SESSION_DRIVER=database
+                STAGE=production
+                """.getBytes(UTF_8));
+
+        assertThat(settings.apply("Bookshelf production database: sunshine postgres k3j4h5g6f7".getBytes(UTF_8)))
+                .asString(UTF_8)
+                .isEqualTo("Bookshelf production database: [redacted:ADMIN] [redacted:DB_PASSWORD] [redacted:BUCKET_NAME]");
+    }
+
     private String redact(String line) {
         return new String(redactor.apply(line.getBytes(UTF_8)), UTF_8);
     }
