@@ -31,6 +31,9 @@ paths:
                   description: Replaces the image's CMD. Without it, a scheduled process runs its own command.
                 process_type: { type: string, description: "The process whose settings apply; by default web, or else the first." }
                 timeout_seconds: { type: integer, minimum: 1, maximum: 86400 }
+                rescue:
+                  type: boolean
+                  description: Runs no command, but waits for exec sessions with all volumes of the process. It starts once no instance has the private ones.
                 reason: { type: string, maxLength: 500, description: Required in a protected environment. }
       responses:
         "202": { $ref: "#/components/responses/TaskMutation" }

@@ -81,12 +81,13 @@ public final class GroupReader {
         return new Groups(groups, facts);
     }
 
-    /** Maps each volume that an instance outside these environments holds to that instance. */
+    /** Maps each volume that a task, or an instance outside these environments, holds to that instance. */
     public static Map<String, String> volumeHoldersOutside(Handle handle, EnvSelection envs) {
         Map<String, String> holders = new HashMap<>();
         envs.bind(handle.createQuery("""
                         SELECT d.id, d.mounts FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                        WHERE NOT d.finished AND d.mounts <> '[]' AND d.env_id <> ALL(:envs) AND s.status <> 'stopped'"""))
+                        WHERE NOT d.finished AND d.mounts <> '[]' AND s.status <> 'stopped'
+                          AND (d.task_id IS NOT NULL OR NOT (:all OR d.env_id = ANY(:envs)))"""))
                 .map((row, context) -> Map.entry(row.getString("id"), mountIds(row)))
                 .forEach(instance -> instance.getValue().forEach(volume -> holders.put(volume, instance.getKey())));
         return holders;

@@ -115,15 +115,14 @@ public final class SnapshotReader {
     }
 
     /**
-     * Returns the attached volumes, if any group needs them. When only some environments are read, each volume also names
-     * the instance of another environment that holds it.
+     * Returns the attached volumes, if any group needs them. A volume also names its holder if that is in none of the groups.
      */
     private List<VolumeView> volumes(Handle handle, List<GroupView> groups, EnvSelection envs) {
         if (groups.stream()
                 .noneMatch(group -> group.spec() != null && group.spec().inPlace())) {
             return List.of();
         }
-        Map<String, String> holders = envs.all() ? Map.of() : GroupReader.volumeHoldersOutside(handle, envs);
+        Map<String, String> holders = GroupReader.volumeHoldersOutside(handle, envs);
         return volumes.attached(handle).stream()
                 .map(volume -> new VolumeView(
                         volume.id(), volume.homeNodeId(), volume.usable(), volume.moving(), holders.get(volume.id())))

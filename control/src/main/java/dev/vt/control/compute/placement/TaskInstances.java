@@ -1,6 +1,8 @@
 package dev.vt.control.compute.placement;
 
 import dev.vt.api.node.RunOnce;
+import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.compute.instance.GroupFacts;
 import dev.vt.control.compute.instance.GroupReader;
 import dev.vt.control.compute.instance.Instance;
 import dev.vt.control.compute.instance.InstanceEvent;
@@ -28,9 +30,11 @@ import dev.vt.scheduler.view.GroupSpec;
 import dev.vt.scheduler.view.GroupView;
 import dev.vt.scheduler.view.InstanceView;
 import dev.vt.scheduler.view.Policy;
+import dev.vt.scheduler.view.Reasons;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.RestartPolicy;
 import dev.vt.scheduler.view.RolloutRules;
+import dev.vt.scheduler.view.VolumeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,11 +52,20 @@ public final class TaskInstances {
      * A task that needs an instance.
      *
      * @param envName selects the manifest's overrides
+     * @param rescue whether it takes the private volumes of its process
      */
-    public record Wanted(String taskId, Owner owner, String releaseId, String envName, String processType) {}
+    public record Wanted(String taskId, Owner owner, String releaseId, String envName, String processType, boolean rescue) {}
 
-    /** A placement for a task, with the version of the secrets that was current when it was computed. */
-    public record Offer(Placement placement, @Nullable String secretsVersionId) {}
+    /**
+     * A placement for a task, with the version of the secrets that was current when it was computed.
+     *
+     * @param rescued the group whose volumes the task takes
+     */
+    public record Offer(Placement placement, @Nullable String secretsVersionId, @Nullable GroupFacts rescued) {
+        Offer(Placement placement, @Nullable String secretsVersionId) {
+            this(placement, secretsVersionId, null);
+        }
+    }
 
     private final StateReader state;
     private final SnapshotReader snapshots;
@@ -83,13 +96,20 @@ public final class TaskInstances {
             if (found.isEmpty()) {
                 return new Offer(new Placement.Blocked("process_missing", "the release has no such process"), secrets);
             }
+            PlannerInput input = snapshots.env(handle, envId);
+            GroupFacts rescued = task.rescue() ? input.groups().get(new GroupKey(envId, task.processType())) : null;
+            List<String> volumeIds =
+                    mounts(rescued).stream().map(WorkloadSpec.Mount::volumeId).toList();
+            if (volumeIds.stream().flatMap(id -> input.snapshot().volume(id).stream()).anyMatch(VolumeView::moving)) {
+                return new Offer(new Placement.Blocked(Reasons.VOLUME_MOVING, "a volume is being moved"), secrets);
+            }
             GroupSpec spec = spec(
                     task,
+                    volumeIds,
                     found.get(),
                     secrets,
                     Policies.read(handle)
                             .named(found.get().process().placement().policy()));
-            PlannerInput input = snapshots.env(handle, envId);
             List<InstanceView> siblings = input.snapshot()
                     .group(new GroupKey(envId, task.processType()))
                     .map(GroupView::instances)
@@ -109,12 +129,16 @@ public final class TaskInstances {
                     found.get().process().regions());
 
             return new Offer(
-                    new Planner().placeTask(input.snapshot(), settings.get(), input.logTime(), group, spec), secrets);
+                    new Planner().placeTask(input.snapshot(), settings.get(), input.logTime(), group, spec), secrets, rescued);
         });
     }
 
+    private static List<WorkloadSpec.Mount> mounts(@Nullable GroupFacts rescued) {
+        return rescued == null ? List.of() : rescued.mounts();
+    }
+
     private GroupSpec spec(
-            Wanted task, EffectiveProcess.Found found, @Nullable String secretsVersionId, Policy policy) {
+            Wanted task, List<String> volumeIds, EffectiveProcess.Found found, @Nullable String secretsVersionId, Policy policy) {
         ProcessSpec process = found.process();
         return new GroupSpec(
                 "",
@@ -129,13 +153,16 @@ public final class TaskInstances {
                 policy.strategyOr(settings.strategy()),
                 RolloutRules.DEFAULT,
                 RestartPolicy.NEVER,
-                List.of(),
+                volumeIds,
                 process.stop().graceSeconds(),
                 process.secretsRequired() && secretsVersionId == null);
     }
 
     /** Adds the allocation to the draft and returns the id of the instance. */
-    public String allocate(Draft draft, Wanted task, Placement.Placed placed, @Nullable String secretsVersionId) {
+    public String allocate(Draft draft, Wanted task, Placement.Placed placed, Offer offer) {
+        if (offer.rescued() instanceof GroupFacts group) {
+            draft.require(group.unchanged());
+        }
         String id = draft.newId("inst");
         AggregateKey key = Instances.key(id);
         Resources reserved = placed.reserved();
@@ -160,12 +187,12 @@ public final class TaskInstances {
                         placed.nodeId(),
                         placed.driver(),
                         task.releaseId(),
-                        secretsVersionId,
+                        offer.secretsVersionId(),
                         null,
                         Digests.ofJson(Json.object().put("task_id", task.taskId())),
                         placed.address(),
                         InstanceEvent.Reserved.of(reserved, placed.overheadBytes()),
-                        List.of(),
+                        mounts(offer.rescued()),
                         new InstanceEvent.OfTask(task.taskId(), task.envName())));
         return id;
     }

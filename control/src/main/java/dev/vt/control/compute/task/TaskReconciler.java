@@ -8,6 +8,7 @@ import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.kernel.GuestTools;
 import dev.vt.kernel.Problem;
 import dev.vt.scheduler.placement.Placement;
 import java.time.Duration;
@@ -97,13 +98,13 @@ final class TaskReconciler implements Reconciler {
 
     private void place(Draft draft, Task task) {
         TaskInstances.Wanted wanted =
-                new TaskInstances.Wanted(task.id(), task.owner(), task.releaseId(), task.envName(), task.processType());
+                new TaskInstances.Wanted(task.id(), task.owner(), task.releaseId(), task.envName(), task.processType(), task.command().equals(GuestTools.IDLE));
         TaskInstances.Offer offer = placement.place(wanted);
         switch (offer.placement()) {
             case Placement.Blocked(String reason, String detail) ->
                 take(draft, task, TaskPlanner.blocked(task, reason, detail, draft.now()));
             case Placement.Placed placed -> {
-                String instanceId = placement.allocate(draft, wanted, placed, offer.secretsVersionId());
+                String instanceId = placement.allocate(draft, wanted, placed, offer);
                 take(draft, task, new TaskPlanner.Step.Append(new TaskEvent.Started(instanceId, placed.nodeId())));
             }
         }

@@ -10,6 +10,7 @@ import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.GuestTools;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.secrets.SecretBundle;
@@ -27,8 +28,16 @@ final class TaskRuns {
             @Nullable List<String> command,
             @Nullable String processType,
             @Nullable Integer timeoutSeconds,
-            @Nullable String reason) {
+            @Nullable String reason,
+            @Nullable Boolean rescue) {
+        boolean isRescue() {
+            return Boolean.TRUE.equals(rescue);
+        }
+
         List<String> argv() {
+            if (isRescue()) {
+                return GuestTools.IDLE;
+            }
             return command == null ? List.of() : command;
         }
 
@@ -72,6 +81,8 @@ final class TaskRuns {
                 .sum();
         Integer timeout = request.timeoutSeconds();
         new Checks()
+                .that(!request.isRescue() || request.command() == null, "/command", "must be absent with rescue")
+                .that(request.isRescue() || !argv.equals(GuestTools.IDLE), "/command", "is reserved for rescue")
                 .that(argv.size() <= Tasks.MAX_WORDS, "/command", "must have at most 64 words")
                 .that(bytes <= MAX_COMMAND_BYTES, "/command", "must be at most 8 KiB")
                 .that(argv.stream().noneMatch(word -> word.indexOf('\0') >= 0), "/command", "must not contain NUL")
@@ -102,7 +113,7 @@ final class TaskRuns {
                     name,
                     process.release().id(),
                     queries.deployedEnvName(env.id(), name).orElse(env.name()),
-                    ArgvRedaction.redact(request.argv(), known),
+                    request.isRescue() ? GuestTools.IDLE : ArgvRedaction.redact(request.argv(), known),
                     Objects.requireNonNullElse(request.timeoutSeconds(), timeout),
                     null,
                     null,

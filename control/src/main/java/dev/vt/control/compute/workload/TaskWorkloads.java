@@ -1,6 +1,7 @@
 package dev.vt.control.compute.workload;
 
 import dev.vt.api.node.RunOnce;
+import dev.vt.kernel.GuestTools;
 import dev.vt.manifest.ProcessSpec;
 import java.util.List;
 
@@ -16,12 +17,13 @@ public final class TaskWorkloads {
     public static EffectiveProcess.Found of(EffectiveProcess.Found found, List<String> argv) {
         ProcessSpec process = found.process();
         boolean own = argv.isEmpty();
+        boolean rescue = argv.equals(GuestTools.IDLE);
         ProcessSpec task = new ProcessSpec(
                 process.name(),
                 process.image(),
                 List.of(),
-                own ? process.command() : null,
-                own ? process.args() : argv,
+                own ? process.command() : rescue ? argv : null,
+                own ? process.args() : rescue ? null : argv,
                 process.schedule(),
                 process.scheduleTimeoutSeconds(),
                 process.workdir(),
