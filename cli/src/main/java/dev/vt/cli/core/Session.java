@@ -7,6 +7,7 @@ import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.http.Servers;
 import dev.vt.cli.json.Doc;
+import dev.vt.cli.shell.Interrupts;
 import dev.vt.cli.shell.Shell;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -238,6 +239,25 @@ public final class Session {
 
     private @Nullable SSLContext trust() {
         return caFile().map(Trust::ofFile).orElse(null);
+    }
+
+    /** Returns a client for the requests that clean up after Ctrl-C. */
+    public ApiClient apiIgnoringInterrupts() {
+        return new Session(
+                        new Shell(
+                                shell.out(),
+                                shell.err(),
+                                shell.in(),
+                                shell.env(),
+                                shell.workingDirectory(),
+                                shell.clock(),
+                                shell.keys(),
+                                shell.terminals(),
+                                new Interrupts(),
+                                shell.roles()),
+                        globals)
+                .api()
+                .beforeEachChange(() -> {});
     }
 
     public Target target() {

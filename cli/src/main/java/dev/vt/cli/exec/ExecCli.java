@@ -42,7 +42,8 @@ public final class ExecCli implements ResourceProvider {
         commands.in(HelpGroup.INSPECT)
                 .add("ssh", () -> new ExecCommand(true))
                 .summary("Open a shell in an instance")
-                .example("Open a shell in a worker instance", "vt ssh --env prod --process worker");
+                .example("Open a shell in a worker instance", "vt ssh --env prod --process worker")
+                .example("Repair the files of a process that keeps crashing", "vt ssh --rescue --process db");
         commands.in(HelpGroup.INSPECT)
                 .add("port-forward", PortForwardCommand::new)
                 .example("Reach port 5432 of a ready instance at 127.0.0.1:5432", "vt port-forward --env prod 5432")

@@ -38,6 +38,9 @@ final class ExecCommand extends VtCommand {
     @Mixin
     private ExecOptions options;
 
+    @Mixin
+    private InstanceChoice choice;
+
     @Spec
     private CommandSpec spec;
 
@@ -54,8 +57,8 @@ final class ExecCommand extends VtCommand {
         if (head.size() > 1 || !shell && tail.isEmpty()) {
             throw usage("specify the command after --, for example: vt exec -- ls -l");
         }
-        return ExecOptions.withExecExitCodes(() -> {
-            String instance = head.isEmpty() ? ReadyInstance.choose(session, process) : head.getFirst();
+        String named = head.isEmpty() ? null : head.getFirst();
+        return ExecOptions.withExecExitCodes(() -> choice.run(session, named, process, options.reason(), instance -> {
             session.err().println("instance " + instance);
             return options.run(
                     session,
@@ -63,7 +66,7 @@ final class ExecCommand extends VtCommand {
                     instance,
                     tail,
                     TERMINAL_GRACE);
-        });
+        }));
     }
 
     /** {@code vt exec revoke}: terminates an exec session. */

@@ -48,6 +48,11 @@ public final class ExecOptions {
         return tty || noTty || !vars.isEmpty() || reason != null;
     }
 
+    @Nullable
+    String reason() {
+        return reason;
+    }
+
     /** Sets the reason for the audit log, unless the user gave one. */
     public ExecOptions withDefaultReason(String text) {
         reason = requireNonNullElse(reason, text);

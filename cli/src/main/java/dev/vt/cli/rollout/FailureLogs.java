@@ -1,5 +1,6 @@
 package dev.vt.cli.rollout;
 
+import dev.vt.cli.apply.ProjectReader.Named;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
@@ -10,6 +11,8 @@ import java.util.List;
 /** Prints the last log lines of the instances that failed to start, without those of healthy instances. */
 final class FailureLogs {
     private static final int LINES = 20;
+
+    private record Named(String processType) {}
 
     private FailureLogs() {}
 
@@ -23,7 +26,11 @@ final class FailureLogs {
                 .filter(process -> process.get("failure").isObject())
                 .filter(process -> releaseId.isEmpty() || releaseId.equals(process.str("release_id")))
                 .toList();
-        failed.forEach(process -> print(session, "instance_id", process.str("failure.instance_id")));
+        for (Doc process : failed) {
+            print(session, "instance_id", process.str("failure.instance_id"));
+            session.err().println("-- to inspect or repair its files: "
+                    + session.hint("vt ssh --rescue --process " + process.as(Named.class).processType()));
+        }
         if (failed.isEmpty() && !releaseId.isEmpty()) {
             print(session, "release_id", releaseId);
         }

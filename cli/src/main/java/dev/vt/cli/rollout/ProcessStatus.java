@@ -6,6 +6,8 @@ import java.util.Map;
 
 /** Interprets and describes the process and instance documents of the API, for status and for progress. */
 public final class ProcessStatus {
+    private record Failure(String reasonCode, String detail) {}
+
     private ProcessStatus() {}
 
     /** Returns whether every desired instance is ready or has completed, and no old instance remains. */
@@ -23,7 +25,11 @@ public final class ProcessStatus {
     public static String explanation(Doc process) {
         String type = process.str("process_type");
         if (process.get("failure").isObject()) {
-            return type + ": " + process.str("failure.detail");
+            Failure failure = process.at("failure").as(Failure.class);
+            return type + ": " + failure.detail()
+                    + (failure.reasonCode().equals("oom_killed")
+                            ? "; run: vt manifest set processes." + type + ".resources.memory=SIZE, then: vt deploy"
+                            : "");
         }
         String detail = process.flag("blocked") ? process.str("detail") : "";
         return process.str("reason_code").isEmpty()

@@ -5,11 +5,8 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
-import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
-import dev.vt.cli.shell.Interrupts;
-import dev.vt.cli.shell.Shell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -135,7 +132,7 @@ final class RunCommand extends VtCommand {
             return exitCode(session, output, result.get());
         }
         String cancel = session.target().orgPath() + "/tasks/" + id + "/cancel";
-        ignoringInterrupts(session)
+        session.apiIgnoringInterrupts()
                 .mutate("POST", cancel, Map.of(), session.idempotencyKey("cancel"), "cancelling task " + id);
         output.notice("cancelled task " + id);
         return session.shell().interrupts().raised() ? INTERRUPTED : BROKEN_PIPE;
@@ -149,7 +146,7 @@ final class RunCommand extends VtCommand {
             if (!session.shell().interrupts().raised()) {
                 throw e;
             }
-            return ignoringInterrupts(session).mutate("POST", path, body, session.idempotencyKey(), "starting a task");
+            return session.apiIgnoringInterrupts().mutate("POST", path, body, session.idempotencyKey(), "starting a task");
         }
     }
 
@@ -169,24 +166,5 @@ final class RunCommand extends VtCommand {
             case "cancelled" -> INTERRUPTED;
             default -> code == 0 ? CliError.EXEC_FAILED : code;
         };
-    }
-
-    private static ApiClient ignoringInterrupts(Session session) {
-        Shell shell = session.shell();
-        return new Session(
-                        new Shell(
-                                shell.out(),
-                                shell.err(),
-                                shell.in(),
-                                shell.env(),
-                                shell.workingDirectory(),
-                                shell.clock(),
-                                shell.keys(),
-                                shell.terminals(),
-                                new Interrupts(),
-                                shell.roles()),
-                        session.globals())
-                .api()
-                .beforeEachChange(() -> {});
     }
 }
