@@ -97,7 +97,7 @@ public final class Manifests {
                 .toList();
     }
 
-    private static Findings validate(Table root) {
+    static Findings validate(Table root) {
         Findings findings = new Findings();
         new ShapeCheck(findings).check(root, ManifestSchema.ROOT);
         RuleCheck.check(root, findings);
@@ -112,7 +112,7 @@ public final class Manifests {
         return findings;
     }
 
-    /** Returns the unvalidated document, which is what the JSON Schema describes. For tests. */
+    /** Returns the unvalidated document, which is what the JSON Schema describes. */
     static Optional<Table> tree(byte[] utf8) {
         return TomlDocument.read(utf8) instanceof TomlDocument.Parsed parsed
                 ? Optional.of(parsed.root())

@@ -658,6 +658,7 @@ public final class ManifestSchema {
             VOLUMES,
             ROUTES,
             ENVIRONMENTS,
+            unsupported("compose", "only the CLI reads a Compose file; use vt deploy, or the output of vt manifest convert"),
             unsupported("build", "build the image separately and set image.ref"));
 
     /** The keys of one process. */
