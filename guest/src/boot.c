@@ -132,14 +132,6 @@ void boot_fail(const char *reason, const char *detail, const char *message) {
 }
 
 static void exited(int code, int signal, bool oom, const char *detail) {
-    if (oom) {
-        log_system("oom_killed");
-    }
-    if (signal != 0) {
-        log_system("exited code=%d signal=%s", code, signal_name(signal));
-    } else {
-        log_system("exited code=%d", code);
-    }
     struct buf *status = new_status("exited");
     buf_format(status, ",\"code\":%d,\"oom\":%s,\"detail\":\"%s\"", code, oom ? "true" : "false", detail);
     if (signal != 0) {

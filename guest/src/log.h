@@ -20,7 +20,7 @@ void log_capture_own_output(void);
 int log_stdout_fd(void);
 int log_stderr_fd(void);
 
-// A line of the platform's own: "started", "oom_killed", …
+// A line of the platform's own: "started", "exec_failed", …
 void log_system(const char *format, ...) __attribute__((format(printf, 1, 2)));
 // Takes what is in the pipes now and ends unfinished lines; for when all writers are gone.
 void log_drain(void);

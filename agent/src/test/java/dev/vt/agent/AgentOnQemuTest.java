@@ -119,7 +119,11 @@ class AgentOnQemuTest extends AgentOnVms {
                 .contains("Pass 5");
 
         server.awaitStatus(missing.id(), "stopped", BOOT);
-        assertThat(lines(missing.id(), "logs_missing")).anyMatch(line -> line.contains("exited code=127"));
+        assertThat(lines(missing.id(), "logs_missing"))
+                .filteredOn(line -> line.contains("exited"))
+                .singleElement()
+                .asString()
+                .contains("exited (exec_failed)");
 
         // QEMU rejects the state only after the instance has received the snapshot's disk.
         Path state = Path.of(description.toString().replace(".json", ".state"));

@@ -9,6 +9,7 @@ import dev.vt.agent.boot.VmProvisioner;
 import dev.vt.agent.log.LogOrigin;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.SleepStatus;
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.GuestChannel;
@@ -281,7 +282,9 @@ final class BootLifecycle {
         }
         boolean asked = !known.wantsToRun() && boot.outcome() == null;
         LogOrigin origin = LogOrigin.of(known.workload(), node.nodeId());
-        node.logs().system(origin, boot.bootId(), asked ? "stopped" : outcome.describe());
+        WorkloadSpec spec = known.workload();
+        String exit = ExitLine.of(outcome, spec.envId().isEmpty() ? null : spec.processType(), spec.resources().memoryBytes());
+        node.logs().system(origin, boot.bootId(), asked ? "stopped" : exit);
         if (known.wantsToRun()) {
             restart(known, boot, outcome);
             return;

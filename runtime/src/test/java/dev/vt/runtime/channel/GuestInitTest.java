@@ -122,7 +122,7 @@ final class GuestInitTest {
             assertThat(events.awaitLost().kind()).isEqualTo(ChannelException.Kind.LOST);
             assertThat(events.lines(LogRecord.Stream.STDOUT)).containsExactly("out");
             assertThat(events.lines(LogRecord.Stream.STDERR)).containsExactly("err");
-            assertThat(events.lines(LogRecord.Stream.SYSTEM)).containsExactly("started", "exited code=7");
+            assertThat(events.lines(LogRecord.Stream.SYSTEM)).containsExactly("started");
             assertThat(channel.isOpen()).isFalse();
         }
     }
