@@ -97,6 +97,11 @@ final class TaskRuns {
 
     /** Adds the task to the draft and returns its process type. */
     String create(Draft draft, String id, Env env, Request request) {
+        // Both came with the same feature level. An older leader would pass the command to the image's entrypoint.
+        if (request.isRescue() && !desired.restartsSelectively()) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.NOT_SUPPORTED, "rescue tasks are available once the upgrade of the cluster is complete"));
+        }
         DesiredProcess process = process(env, request.processType());
         String name = process.desired().processType();
         boolean ownCommand = request.argv().isEmpty();

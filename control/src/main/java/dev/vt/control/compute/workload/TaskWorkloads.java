@@ -36,7 +36,7 @@ public final class TaskWorkloads {
                 List.of(),
                 null,
                 List.of(),
-                process.binds().stream().filter(ProcessSpec.Bind::shared).toList(),
+                process.binds().stream().filter(bind -> rescue || bind.shared()).toList(),
                 process.files(),
                 process.secretsRequired(),
                 process.secretsEnv(),

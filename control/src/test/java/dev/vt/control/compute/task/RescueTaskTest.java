@@ -1,0 +1,48 @@
+package dev.vt.control.compute.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vt.api.node.Inventory;
+import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.testing.TestServer;
+import dev.vt.kernel.GuestTools;
+import dev.vt.kernel.Json;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class RescueTaskTest {
+    @RegisterExtension
+    final TestServer server = new TestServer();
+
+    @Test
+    void aRescueTaskAndItsProcessTakeTurnsWithTheVolume() {
+        TaskFixture f = new TaskFixture(server, new Inventory.Pool("default", "dir", "reflink", 100L << 30, null, null));
+        String deploy = f.shop.deployed("one", """
+                schema_version = "v1"
+                volumes = [{ name = "data", size = "1Gi" }]
+                [processes.db]
+                args = ["crash"]
+                resources.memory = "256Mi"
+                mounts = [{ volume = "data", path = "/data" }]
+                """);
+        String volume = f.shop.client().get(f.shop.org() + "/volumes").json().at("/items/0/id").asText();
+        REPORT
+        f.untilDeploy(deploy, "succeeded");
+
+        String id = f.run(Json.object().put("rescue", true)).id();
+        f.until("the task waits", () -> f.task(id).path("reason_code").asText().equals("volume_in_use"));
+        f.scale("db", 0);
+        String instance = f.instanceOf(id);
+        WorkloadSpec workload = f.node.workload(instance);
+        assertThat(workload.mounts()).extracting(WorkloadSpec.Mount::volumeId).containsExactly(volume);
+        assertThat(workload.process().argv()).isEqualTo(GuestTools.IDLE);
+        assertThat(workload.process().args()).isNull();
+
+        f.scale("db", 1);
+        f.until("the process waits", () -> f.list("/processes").getFirst().path("reason_code").asText().equals("volume_in_use"));
+        assertThat(f.node.plan()).containsOnlyKeys(instance);
+
+        f.shop.client().post(f.shop.org() + "/tasks/" + id + "/cancel", Json.object());
+        f.until("the process runs", () -> f.list("/processes").getFirst().path("ready").asInt() == 1);
+    }
+}
