@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * An environment of the project file, with the content of the files that it names.
  *
  * @param manifest null if nothing is deployed
- * @param secretValues from {@code secrets_file}
+ * @param secretValues from {@code secrets_file}, and from the files of a Compose stack
  * @param images the local images, by the reference that they replace
  * @param volumeData by the name in the manifest; a file need not exist once its volume is filled
  */

@@ -1,5 +1,6 @@
 package dev.vt.cli.apply;
 
+import dev.vt.cli.compose.ComposeStack;
 import dev.vt.cli.core.Hints;
 import dev.vt.cli.core.InputFiles;
 import dev.vt.cli.core.Session;
@@ -10,6 +11,7 @@ import dev.vt.cli.manifest.ManifestFile;
 import dev.vt.cli.secret.SecretsFile;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Finding;
+import dev.vt.manifest.ManifestOverlay;
 import dev.vt.manifest.ManifestResult;
 import dev.vt.manifest.Manifests;
 import dev.vt.manifest.ProcessSpec;
@@ -24,6 +26,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A project file and the files that it names, all validated before any request is sent. */
@@ -49,7 +53,7 @@ final class ProjectSource implements AutoCloseable {
         this.file = switch (ProjectFile.read(bytes)) {
             case ProjectFile.Result.Valid(ProjectFile valid) -> valid;
             case ProjectFile.Result.Invalid(List<Finding> errors) -> {
-                if (Manifests.read(bytes) instanceof ManifestResult.Valid) {
+                if (Manifests.read(bytes) instanceof ManifestResult.Valid || ManifestOverlay.read(bytes).isPresent()) {
                     throw invalid(
                             path.getFileName() + " is the manifest of an app, not a project file",
                             "vt deploy --manifest " + Hints.quote(given));
@@ -94,12 +98,21 @@ final class ProjectSource implements AutoCloseable {
         String key = "apps." + appName + ".envs." + name;
         String manifest = settings.manifest() == null ? app.manifest() : settings.manifest();
         String secrets = settings.secretsFile();
+        ManifestFile read = manifest == null ? null : manifest(existing(manifest, "the manifest of " + appName + "/" + name));
+        Map<String, byte[]> values = new TreeMap<>();
+        Optional.ofNullable(read).flatMap(ManifestFile::stack).ifPresent(stack -> values.putAll(stack.secretValues(name)));
+        // The project file takes precedence over the files of a Compose stack.
+        values.keySet().removeAll(settings.sharedSecrets().keySet());
+        Optional.ofNullable(settings.databases()).ifPresent(attached -> values.keySet().removeAll(attached.keySet()));
+        if (secrets != null) {
+            values.putAll(secrets(existing(secrets, key + ".secrets_file")));
+        }
         DeclaredEnv env = new DeclaredEnv(
                 appName,
                 name,
                 settings,
-                manifest == null ? null : manifest(existing(manifest, "the manifest of " + appName + "/" + name)),
-                secrets == null ? Map.of() : secrets(existing(secrets, key + ".secrets_file")),
+                read,
+                values,
                 images(settings),
                 volumeData(key, settings));
         checkData(key, env);
@@ -173,6 +186,7 @@ final class ProjectSource implements AutoCloseable {
             } catch (CliException e) {
                 throw new CliException(e.error().during("reading " + named).withFix("correct that file"));
             }
+            known.stack().ifPresent(ComposeStack::requireRecorded);
             manifests.put(named, known);
         }
         return known;

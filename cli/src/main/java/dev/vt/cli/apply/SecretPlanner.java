@@ -5,10 +5,12 @@ import dev.vt.cli.apply.ProjectReader.Secrets;
 import dev.vt.cli.apply.Step.Change;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
+import dev.vt.cli.manifest.ManifestFile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,6 +47,7 @@ final class SecretPlanner implements ResourcePlanner {
         Set<String> names =
                 new TreeSet<>(Objects.requireNonNullElse(env.settings().secrets(), List.of()));
         names.addAll(env.secretValues().keySet());
+        Optional.ofNullable(env.manifest()).flatMap(ManifestFile::stack).ifPresent(stack -> names.addAll(stack.requiredSecrets()));
         names.addAll(env.databases().keySet());
         names.addAll(env.settings().sharedSecrets().keySet());
         for (DeclaredEnv other : state.declared) {

@@ -1,6 +1,7 @@
 package dev.vt.cli.deploy;
 
 import dev.vt.cli.billing.MonthlyCost;
+import dev.vt.cli.compose.SecretChanges;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.error.CliError;
@@ -13,6 +14,7 @@ import dev.vt.cli.output.Receipt;
 import dev.vt.cli.release.ReleaseSource;
 import dev.vt.cli.release.VariableChanges;
 import dev.vt.cli.rollout.DeployWait;
+import dev.vt.cli.rollout.EnvWait;
 import dev.vt.cli.rollout.WaitOptions;
 import dev.vt.manifest.Manifest;
 import java.io.IOException;
@@ -60,6 +62,8 @@ class DeployCommand extends VtCommand {
     /** The body of the last attempt to start the deploy, with the hash of the plan that the user confirmed. */
     private Map<String, Object> lastRequest = Map.of();
 
+    private SecretChanges secrets = SecretChanges.NONE;
+
     DeployCommand() {}
 
     /** {@code vt releases promote}: deploys an existing release. */
@@ -90,18 +94,27 @@ class DeployCommand extends VtCommand {
         source.buildWith(build);
         source.check(session);
         Doc env = session.target().env();
+        secrets = source.secretChanges(session);
         if (dryRun) {
-            show(session, source, plan(session, body(source.planBody(session), processes)), showValues, session.out());
+            show(session, source, secrets.addTo(plan(session, body(source.planBody(session), processes))), showValues, session.out());
             return 0;
         }
-        requireSecrets(session);
+        if (secrets.isEmpty()) {
+            requireSecrets(session);
+        } else if (planHash != null) {
+            throw usage("--plan-hash does not cover the secrets that the Compose files change; deploy without it");
+        }
         Doc release = source.release(session);
+        secrets.storeAdded(session);
         Map<String, Object> body = body(Map.of("release_id", release.str("id")), processes);
         Doc plan = plan(session, body);
         if (!session.globals().isJson()) {
-            show(session, source, plan, showValues, session.err());
+            show(session, source, secrets.addTo(plan), showValues, session.err());
         }
-        confirm(session, env, plan);
+        confirm(session, env, secrets.addTo(plan));
+        if (secrets.storeChanged(session)) {
+            plan = planAfterSecrets(session, env, body, plan);
+        }
         try {
             return finish(session, env, release, deploy(session, env, body, plan));
         } catch (CliException e) {
@@ -110,6 +123,16 @@ class DeployCommand extends VtCommand {
             }
             return Approval.request(session, wait, lastRequest);
         }
+    }
+
+    /** New secrets make a plan stale. The user has confirmed them, so only a new destructive change is confirmed again. */
+    private Doc planAfterSecrets(Session session, Doc env, Map<String, Object> body, Doc confirmed) {
+        Doc plan = plan(session, body);
+        if (!Plans.destructive(confirmed).containsAll(Plans.destructive(plan))) {
+            Plans.print(session, plan, Map.of(), session.err());
+            confirm(session, env, plan);
+        }
+        return plan;
     }
 
     static Map<String, Object> body(Map<String, Object> source, List<String> processes) {
@@ -228,7 +251,8 @@ class DeployCommand extends VtCommand {
         String deployId = Optional.of(response.str("resource.id"))
                 .filter(id -> !id.isEmpty())
                 .orElseGet(() -> response.str("receipt.ids.deploy"));
-        List<Receipt.Next> next = response.str("receipt.status").equals("unchanged")
+        boolean unchanged = response.str("receipt.status").equals("unchanged");
+        List<Receipt.Next> next = unchanged
                 ? List.of(new Receipt.Next("status", "vt status --env " + name))
                 : List.of(
                         new Receipt.Next("wait", "vt wait deploy " + deployId),
@@ -243,6 +267,9 @@ class DeployCommand extends VtCommand {
                 response,
                 session.idempotencyKey(),
                 next);
+        if (unchanged && !secrets.isEmpty()) {
+            return EnvWait.finish(session, wait, receipt.withSentence("changed the secrets of " + app + " in " + name));
+        }
         return DeployWait.finish(
                 session, wait, receipt, deployId, "deploy of " + app + " v" + release.str("number") + " to " + name);
     }

@@ -44,7 +44,7 @@ final class PlanCommand extends VtCommand {
         source.check(session);
         session.target().env();
         Map<String, Object> body = DeployCommand.body(source.planBody(session), processes);
-        Doc plan = DeployCommand.plan(session, body);
+        Doc plan = source.secretChanges(session).addTo(DeployCommand.plan(session, body));
         DeployCommand.show(session, source, plan, showValues, session.out());
         return !Plans.isEmpty(plan);
     }

@@ -60,6 +60,10 @@ final class Plans {
     }
 
     static boolean isDestructive(Doc plan) {
-        return plan.list("changes").stream().anyMatch(change -> change.flag("destructive"));
+        return !destructive(plan).isEmpty();
+    }
+
+    static List<Doc> destructive(Doc plan) {
+        return plan.list("changes").stream().filter(change -> change.flag("destructive")).toList();
     }
 }

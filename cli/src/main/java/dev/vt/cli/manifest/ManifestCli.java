@@ -20,6 +20,9 @@ public final class ManifestCli implements CommandProvider {
         manifest.add("fmt", ManifestCommands.Format::new)
                 .example("Check the formatting in CI", "vt manifest fmt --check");
         manifest.add("show", ManifestCommands.Show::new);
+        manifest.add("set", ManifestSetCommand::new)
+                .example("Raise the memory limit of a process", "vt manifest set processes.web.resources.memory=1Gi");
+        manifest.add("convert", ManifestCommands.Convert::new);
         manifest.add("schema", ManifestCommands.Schema::new);
     }
 }

@@ -1,10 +1,15 @@
 package dev.vt.cli.manifest;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.vt.cli.compose.ComposeStack;
 import dev.vt.cli.core.InputFiles;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.kernel.CanonicalJson;
 import dev.vt.kernel.Json;
+import dev.vt.manifest.ManifestEdit;
+import dev.vt.manifest.ManifestOverlay;
 import dev.vt.manifest.Manifests;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +83,7 @@ final class ManifestCommands {
         protected int run(Session session) throws IOException {
             Path path = ManifestFile.locate(session, manifest);
             byte[] before = InputFiles.bytes(path, InputFiles.MAX_BYTES);
-            return switch (Manifests.format(before)) {
+            return switch (format(session, path, before)) {
                 case Manifests.FormatResult.Invalid(var errors) -> throw ManifestFile.invalid(path, errors);
                 case Manifests.FormatResult.Formatted(String text) -> {
                     boolean same = text.equals(new String(before, java.nio.charset.StandardCharsets.UTF_8));
@@ -96,6 +101,33 @@ final class ManifestCommands {
                     yield !same && check ? 10 : 0;
                 }
             };
+        }
+    }
+
+    /** A file that refers to a Compose file is valid only together with it, and keeps its order. */
+    private static Manifests.FormatResult format(Session session, Path path, byte[] bytes) throws IOException {
+        if (ManifestOverlay.read(bytes).isEmpty()) {
+            return Manifests.format(bytes);
+        }
+        ManifestFile _ = ManifestFile.of(session, path, bytes, ComposeStack.Remote.NONE);
+        return new Manifests.FormatResult.Formatted(new ManifestEdit(new String(bytes, UTF_8)).text());
+    }
+
+    @Command(name = "convert", description = "Print a complete manifest that no longer refers to the Compose file")
+    static final class Convert extends VtCommand {
+        @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
+        private @Nullable String manifest;
+
+        @Override
+        protected int run(Session session) throws IOException {
+            ManifestFile file = ManifestFile.read(session, manifest);
+            file.stack().ifPresent(ComposeStack::requireRecorded);
+            if (globals.isJson()) {
+                session.print("vt.manifest_text/v1", "text", file.text());
+            } else {
+                session.out().print(file.text());
+            }
+            return 0;
         }
     }
 

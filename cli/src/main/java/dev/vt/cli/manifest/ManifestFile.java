@@ -1,12 +1,15 @@
 package dev.vt.cli.manifest;
 
+import dev.vt.cli.compose.ComposeStack;
 import dev.vt.cli.core.InputFiles;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Text;
 import dev.vt.manifest.Finding;
 import dev.vt.manifest.Manifest;
+import dev.vt.manifest.ManifestOverlay;
 import dev.vt.manifest.ManifestResult;
 import dev.vt.manifest.Manifests;
 import java.io.IOException;
@@ -17,11 +20,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A validated manifest file: the text that is sent to the server, and its parsed form. */
-public record ManifestFile(Path path, String text, Manifest manifest, List<Finding> warnings) {
-
+/**
+ * A validated manifest file: the text that is sent to the server, and its parsed form.
+ *
+ * @param stack present if the file refers to a Compose file, whose conversion the text then includes
+ */
+public record ManifestFile(Path path, String text, Manifest manifest, List<Finding> warnings, Optional<ComposeStack> stack) {
     public ManifestFile {
         warnings = List.copyOf(warnings);
     }
@@ -31,15 +38,50 @@ public record ManifestFile(Path path, String text, Manifest manifest, List<Findi
      * @throws CliException {@code manifest_not_found}, or {@code manifest_invalid} with every error
      */
     public static ManifestFile read(Session session, @Nullable String given) throws IOException {
+        return read(session, given, ComposeStack.Remote.NONE);
+    }
+
+    public static ManifestFile read(Session session, @Nullable String given, ComposeStack.Remote remote) throws IOException {
         Path path = locate(session, given);
-        byte[] bytes = InputFiles.bytes(path, InputFiles.MAX_BYTES);
+        return of(session, path, InputFiles.bytes(path, InputFiles.MAX_BYTES), remote);
+    }
+
+    static ManifestFile of(Session session, Path path, byte[] bytes, ComposeStack.Remote remote) throws IOException {
+        Optional<ManifestOverlay> overlay = ManifestOverlay.read(bytes);
+        if (overlay.isPresent()) {
+            return ofCompose(session, path, overlay.get(), remote);
+        }
         return switch (Manifests.read(bytes)) {
             case ManifestResult.Valid(Manifest manifest, List<Finding> warnings) -> {
                 warnings.forEach(warning -> session.err().println("warning: " + line(path, warning)));
-                yield new ManifestFile(path, new String(bytes, StandardCharsets.UTF_8), manifest, warnings);
+                yield new ManifestFile(path, new String(bytes, StandardCharsets.UTF_8), manifest, warnings, Optional.empty());
             }
             case ManifestResult.Invalid(List<Finding> errors, List<Finding> warnings) -> throw invalid(path, errors);
         };
+    }
+
+    private static ManifestFile ofCompose(Session session, Path path, ManifestOverlay overlay, ComposeStack.Remote remote)
+            throws IOException {
+        requireNoErrors(path, overlay.errors());
+        ComposeStack stack = new ComposeStack(path, overlay, remote);
+        ManifestOverlay.Merged merged = stack.merged();
+        stack.notes().forEach(note -> session.err().println("note: " + Text.safe(session.hint(note))));
+        merged.ignored().forEach(name -> session.err().println(Text.safe(
+                "warning: [processes." + name + "] in " + path.getFileName() + " is ignored, because no service has that name")));
+        requireNoErrors(path, merged.findings());
+        merged.findings().forEach(warning -> session.err().println("warning: " + line(path, warning)));
+        return switch (Manifests.read(merged.text().getBytes(StandardCharsets.UTF_8))) {
+            case ManifestResult.Valid valid ->
+                new ManifestFile(path, merged.text(), valid.manifest(), merged.findings(), Optional.of(stack));
+            case ManifestResult.Invalid tooLarge -> throw invalid(path, tooLarge.errors());
+        };
+    }
+
+    private static void requireNoErrors(Path path, List<Finding> findings) {
+        List<Finding> errors = findings.stream().filter(finding -> !finding.code().isWarning()).toList();
+        if (!errors.isEmpty()) {
+            throw invalid(path, errors);
+        }
     }
 
     public static Path locate(Session session, @Nullable String given) {

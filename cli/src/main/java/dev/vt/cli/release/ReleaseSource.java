@@ -1,5 +1,8 @@
 package dev.vt.cli.release;
 
+import dev.vt.cli.compose.ComposeStack;
+import dev.vt.cli.compose.ImageLookup;
+import dev.vt.cli.compose.SecretChanges;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.Target;
 import dev.vt.cli.error.CliError;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,7 @@ public final class ReleaseSource {
     private @Nullable String release;
 
     private @Nullable ManifestFile file;
+    private boolean hasEnv = true;
     private ImageBuild build = new ImageBuild();
 
     /** Selects an existing release, for {@code releases promote}. */
@@ -44,11 +49,12 @@ public final class ReleaseSource {
         return source;
     }
 
-    /** Selects a manifest and an image. */
+    /** Selects a manifest and an image, for a command that needs no environment. */
     public static ReleaseSource ofManifest(@Nullable String manifest, @Nullable String image) {
         ReleaseSource source = new ReleaseSource();
         source.manifest = manifest;
         source.image = image;
+        source.hasEnv = false;
         return source;
     }
 
@@ -102,6 +108,10 @@ public final class ReleaseSource {
 
     /** Returns the manifest and the image for a request. If no image is named, builds one and pushes it to the repository. */
     public Map<String, Object> content(Session session, String repository) throws IOException {
+        Optional<ComposeStack> stack = stack(session);
+        if (stack.isPresent()) {
+            stack.get().save().forEach(path -> session.note("updated " + path.getFileName() + "; commit it"));
+        }
         Optional<String> named = imageRef(session);
         String ref = named.isPresent()
                 ? named.get()
@@ -129,9 +139,24 @@ public final class ReleaseSource {
     /** Returns the local manifest; null with {@code --release}. */
     public @Nullable ManifestFile file(Session session) throws IOException {
         if (file == null && release == null) {
-            file = ManifestFile.read(session, manifest);
+            file = ManifestFile.read(
+                    session,
+                    manifest,
+                    new ComposeStack.Remote(
+                            ref -> Optional.of(ImageLookup.inspect(session.api(), session.target().appPath(), ref)),
+                            () -> hasEnv ? SecretChanges.storedNames(session) : List.of(),
+                            image));
         }
         return file;
+    }
+
+    /** Returns what the files of a Compose stack would change in the secrets of the environment. */
+    public SecretChanges secretChanges(Session session) throws IOException {
+        return stack(session).map(stack -> SecretChanges.of(session, stack)).orElse(SecretChanges.NONE);
+    }
+
+    private Optional<ComposeStack> stack(Session session) throws IOException {
+        return Optional.ofNullable(file(session)).flatMap(ManifestFile::stack);
     }
 
     /** Empty if the image is to be built; a build flag overrides the manifest's image.ref. */

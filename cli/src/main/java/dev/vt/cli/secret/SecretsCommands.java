@@ -1,5 +1,6 @@
 package dev.vt.cli.secret;
 
+import dev.vt.cli.compose.SecretNotes;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.Target;
 import dev.vt.cli.core.VtCommand;
@@ -116,6 +117,7 @@ final class SecretsCommands {
                 body.put("if_version", ifVersion);
             }
             Doc response = change(session, "PATCH", "", body, "setting secrets");
+            SecretNotes.print(session, values.keySet());
             return finish(session, wait, "set " + String.join(", ", values.keySet()), response);
         }
 
@@ -320,6 +322,7 @@ final class SecretsCommands {
                 body.put("if_version", ifVersion);
             }
             Doc response = change(session, "POST", "/rotate", body, "rotating " + key);
+            SecretNotes.print(session, List.of(key));
             if (showOnce && session.globals().isIds()) {
                 session.out().println(response.str("secret"));
                 return 0;
