@@ -76,7 +76,7 @@ final class RuleCheck {
                         value.at(),
                         "contains " + secret.get()
                                 + "; manifests are stored permanently, so use vt secrets set instead");
-            } else if (SecretPatterns.isCredentialName(name) && !SecretReferences.occurIn(value.value())) {
+            } else if (SecretPatterns.isCredentialName(name) && !value.value().isEmpty() && !SecretReferences.occurIn(value.value())) {
                 findings.add(
                         W_SECRET_NAME,
                         value.at(),

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -93,6 +94,9 @@ final class LaunchCommand extends VtCommand {
     @Option(names = "--dir", paramLabel = "DIR", description = "Directory for vt.toml (default: the current directory)")
     private @Nullable String dir;
 
+    @Mixin
+    private LaunchChoices choices;
+
     @Override
     protected int run(Session session) throws IOException {
         Starter template = Starters.find(Objects.requireNonNullElse(starter, "web"));
@@ -103,6 +107,9 @@ final class LaunchCommand extends VtCommand {
         }
         checkOptions(template);
         Optional<Path> source = source(session, directory);
+        if (choices.isGiven() && source.filter(file -> !SourceFile.isFly(file)).isEmpty()) {
+            throw usage("--publish and --accept require a Compose file; specify it with --from");
+        }
         LaunchReport report = source.isPresent()
                 ? convert(session, directory, source.get())
                 : fromStarter(session, directory, template);
@@ -151,7 +158,7 @@ final class LaunchCommand extends VtCommand {
                 web ? host : null,
                 List.of(),
                 List.of(),
-                List.of(),
+                LaunchNotes.NONE,
                 defaults.warnings(),
                 null,
                 null,
@@ -166,9 +173,11 @@ final class LaunchCommand extends VtCommand {
         String file = session.shell().workingDirectory().relativize(source).toString();
         // The server reads images only for an existing app, so the first conversion checks the file without them.
         Conversion draft = SourceFile.convert(
-                source, file, new SourceFile.Options(directory, service, port, null, _ -> ImageFacts.NONE));
+                source, file, options(directory, null, _ -> ImageFacts.NONE));
         String ref = image != null ? image : draft.image().orElse(null);
         requireValid(file, draft.manifest("app", "project", ref, "app.example.com"));
+        choices.acceptLosses(session, draft);
+        choices.offerRoutes(session, draft);
         Optional<PostgresService> managed = managedService(session, file, draft);
         LaunchTarget target = LaunchTarget.create(
                 session, name, draft.appName().orElseGet(() -> LaunchDefaults.appName(session, directory, ref)));
@@ -177,15 +186,16 @@ final class LaunchCommand extends VtCommand {
         ImageFacts.Source images = each -> defaults.image(
                 target.app(), dockerfile, Objects.equals(each, draft.image().orElse(null)) ? ref : each);
         Conversion conversion =
-                SourceFile.convert(source, file, new SourceFile.Options(directory, service, port, null, images));
+                SourceFile.convert(source, file, options(directory, null, images));
+        choices.acceptLosses(session, conversion);
         if (hostname != null && !conversion.servesHttp()) {
-            throw usage("--hostname requires an HTTP port, and " + file + " has none; for a Compose file, add --port");
+            throw usage("--hostname requires an HTTP port, and " + file + " has none; for a Compose file, add --publish or --port");
         }
         LaunchDatabase database =
                 managed.map(replaced -> LaunchDatabase.create(target, replaced)).orElse(null);
         if (database != null) {
             conversion = SourceFile.convert(
-                    source, file, new SourceFile.Options(directory, service, port, database.host(), images));
+                    source, file, options(directory, database.host(), images));
         }
         Map<String, byte[]> found = conversion.secretValues();
         // With a managed database, the secrets of an earlier launch would name the service that it replaces.
@@ -225,7 +235,7 @@ final class LaunchCommand extends VtCommand {
                 host,
                 conversion.sources(),
                 stored ? List.copyOf(found.keySet()) : List.of(),
-                conversion.skipped(),
+                LaunchNotes.of(session, conversion, host),
                 warnings,
                 database == null ? null : database.name(),
                 draft.postgres()
@@ -233,6 +243,10 @@ final class LaunchCommand extends VtCommand {
                         .map(LaunchCommand::managedHint)
                         .orElse(null),
                 next);
+    }
+
+    private SourceFile.Options options(Path directory, @Nullable String databaseHost, ImageFacts.Source images) {
+        return new SourceFile.Options(directory, service, port, databaseHost, images).with(choices.publish(), Map.of());
     }
 
     /** Returns the service that the user wants managed PostgreSQL to replace. */

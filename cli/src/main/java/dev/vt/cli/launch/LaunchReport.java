@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostname the hostname of the HTTP route; null if there is none
  * @param sources the file that was converted, then the others that were read; empty for a starter
  * @param secrets the names of the secrets that were stored
- * @param skipped the settings of that file that were not carried over
- * @param database the name of the managed database that was attached, if any
+ *  @param database the name of the managed database that was attached, if any
  */
 record LaunchReport(
         LaunchTarget target,
@@ -26,7 +25,7 @@ record LaunchReport(
         @Nullable String hostname,
         List<String> sources,
         List<String> secrets,
-        List<String> skipped,
+        LaunchNotes notes,
         List<String> warnings,
         @Nullable String database,
         @Nullable String hint,
@@ -61,7 +60,8 @@ record LaunchReport(
         if (!sources.isEmpty()) {
             item.put("source", sources.getFirst());
             item.put("secrets", secrets);
-            item.put("skipped", skipped);
+            item.put("skipped", notes.skipped());
+            item.putAll(notes.fields());
         }
         return item;
     }
@@ -83,7 +83,7 @@ record LaunchReport(
         if (hostname != null) {
             line(session, "url", "https://" + hostname + " (after the first deploy)");
         }
-        skipped.forEach(setting -> line(session, "skipped", session.hint(setting)));
+        notes.lines().forEach(note -> line(session, note.getKey(), session.hint(note.getValue())));
         warnings.forEach(warning -> line(session, "warning", warning));
         Optional.ofNullable(hint).ifPresent(text -> line(session, "hint", text));
         next.forEach(step -> line(session, "next", session.hint(step.command())));

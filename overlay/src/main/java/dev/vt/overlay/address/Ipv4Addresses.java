@@ -1,6 +1,7 @@
 package dev.vt.overlay.address;
 
 import dev.vt.api.node.NodeNetwork;
+import dev.vt.kernel.GuestGateway;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ public final class Ipv4Addresses {
     public static final String RANGE = "100.64.0.0/" + PREFIX_LENGTH;
 
     /** The default gateway and IPv4 resolver of guests. It avoids 100.64.0.1, which many networks use. */
-    public static final String GATEWAY = "100.64.15.254";
+    public static final String GATEWAY = GuestGateway.IPV4;
 
     /** The source of the translator's ICMP errors. */
     public static final String TRANSLATOR = "100.64.15.253";

@@ -51,7 +51,7 @@ public final class Zone {
     private final long negativeTtlSeconds;
     private final Map<String, List<Name>> names = new HashMap<>();
     
-    /** The name of a process, by environment id and alias. */
+    /** The name of a process, by environment id and its short name or alias. */
     private final Map<List<String>, String> aliases = new HashMap<>();
 
     private final Map<Ipv6Prefix, String> envOf = new HashMap<>();
@@ -127,6 +127,7 @@ public final class Zone {
             Set<Integer> ports = ports(process.members());
             add(name, new Name(process.envId(), process.nearest(regions), ports, process));
             add("instances." + name, new Name(process.envId(), process.ready(), ports, null));
+            aliases.put(List.of(process.envId(), process.process()), name);
             Name records = names.getOrDefault(name, List.of()).getLast();
             process.members().stream()
                     .flatMap(member -> member.otherNames().stream())
@@ -208,7 +209,7 @@ public final class Zone {
                 .orElse(new Answer.Absent());
     }
 
-    /** Returns the name in the zone that an alias of the client's environment stands for. musl adds no search domain to a name with a dot. */
+    /** Returns the name in the zone for a short name or alias in the client's environment. nginx adds no search domain, and musl none after a dot. */
     Optional<String> aliasTarget(Ipv6Prefix client, String alias) {
         return Optional.ofNullable(aliases.get(List.of(envOf.getOrDefault(client, ""), alias)));
     }

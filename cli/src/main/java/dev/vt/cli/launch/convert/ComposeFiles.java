@@ -1,6 +1,7 @@
 package dev.vt.cli.launch.convert;
 
 import dev.vt.cli.image.ProjectTree;
+import dev.vt.kernel.GuestGateway;
 import dev.vt.manifest.ProjectCopy;
 import dev.vt.manifest.SecretPatterns;
 import dev.vt.manifest.SecretReferences;
@@ -26,6 +27,8 @@ final class ComposeFiles {
     /** The patterns for credentials match most source code, so in a directory they apply only to files that may be configuration. */
     private static final Pattern CODE = Pattern.compile(
             "(?i)(?!.*(?:config|settings|secret)).*\\.(?:php|py|rb|[cm]?[jt]sx?|s?css|html?|md|map|svg|png|jpe?g|gif|twig|vue|po|lock)");
+
+    private static final Pattern DOCKER_RESOLVER = Pattern.compile("\\b127\\.0\\.0\\.11\\b");
 
     private static final Pattern DATA_DIRECTORY =
             Pattern.compile("/var/(?:lib|log)/.*|.*[/_-](?:data|db|uploads?|media|storage|logs?|backups?)");
@@ -117,10 +120,15 @@ final class ComposeFiles {
                 complete = false;
                 continue;
             }
-            Optional<String> text = read(file);
+            Optional<String> original = read(file);
+            boolean hasRoom = mount.process().files.size() < MAX_FILES;
+            Optional<String> text = original.map(found -> hasRoom ? DOCKER_RESOLVER.matcher(found).replaceAll(GuestGateway.IPV4) : found);
+            if (!text.equals(original)) {
+                out.harmless(mount.id(), "the node's resolver replaces that of Docker in " + name(file));
+            }
             text.ifPresent(found -> texts.append(found).append('\n'));
             boolean secret = SECRET_NAME.matcher(name(file)).matches() || text.filter(ComposeFiles::hasCredential).isPresent();
-            if (text.isPresent() && (inline || secret) && mount.process().files.size() < MAX_FILES) {
+            if (text.isPresent() && (inline || secret || !text.equals(original)) && hasRoom) {
                 boolean inVolume = !inline && stored.stream()
                         .anyMatch(other -> other.process().equals(mount.process()) && ComposeMount.within(path, other.target()));
                 write(mount, (inVolume ? ProjectCopy.STAGING : "") + path, secret ? hide(mount, name(file), text.get()) : text.get(), Files.isExecutable(file));

@@ -199,7 +199,7 @@ public final class Conversion {
         if (isCredential(name, value)) {
             secrets.require(name);
             skip(path, "looks like a credential; set it as a secret");
-        } else if (findings.isEmpty()) {
+        } else if (findings.stream().allMatch(finding -> finding.code().isWarning())) {
             table.set(name, value);
         } else {
             skip(path, findings.getFirst().message());
@@ -207,6 +207,9 @@ public final class Conversion {
     }
 
     static boolean isCredential(String name, String value) {
+        if (value.isEmpty()) {
+            return false;
+        }
         return Credentials.inVariable(name, value)
                 || variableFindings(name, value).stream()
                         .anyMatch(finding -> finding.code() == FindingCode.E_SECRET_VALUE
