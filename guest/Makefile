@@ -30,7 +30,7 @@ $(OUT)/vt-init: $(OBJECTS)
 	mv $@.new $@
 
 # The host's side of a container: dev.vt.runtime.container runs it.
-$(OUT)/vt-container: $(patsubst container/%.c,$(OUT)/obj/container/%.o,$(sort $(wildcard container/*.c))) $(patsubst %,$(OUT)/obj/%.o,files net)
+$(OUT)/vt-container: $(patsubst container/%.c,$(OUT)/obj/container/%.o,$(sort $(wildcard container/*.c))) $(patsubst %,$(OUT)/obj/%.o,files mount_point net)
 	musl-gcc $(CFLAGS) $(LDFLAGS) -o $@.new $(START) $^ $(END)
 	mv $@.new $@
 

@@ -18,7 +18,30 @@ modules=(
   "fs/squashfs/squashfs squashfs" "lib/libcrc32c erofs" "fs/erofs/erofs erofs"
 )
 
+# "module roles", likewise. Only guests with shared volumes get these, as a disk; see guest/src/nfs.c.
+nfs_modules=(
+  "net/sunrpc/sunrpc client server" "fs/nfs_common/grace client server" "fs/lockd/lockd client server"
+  "fs/netfs/netfs client" "fs/fscache/fscache client" "fs/nfs/nfs client" "net/dns_resolver/dns_resolver client" "fs/nfs/nfsv4 client"
+  "fs/nfs_common/nfs_acl server" "net/sunrpc/auth_gss/auth_rpcgss server" "fs/nfsd/nfsd server"
+)
+
 die() { echo "guest/bundle.sh: $*" >&2; exit 1; }
+
+# copy_module MODULE DIRECTORY: copies a module uncompressed. Fails if it is built into the kernel.
+copy_module() {
+  local file=$module_root/kernel/$1.ko to=$2/${1##*/}.ko
+  if [ -e "$file" ]; then
+    install -m 0644 "$file" "$to"
+  elif [ -e "$file.xz" ]; then
+    xz -dc "$file.xz" > "$to"
+  elif [ -e "$file.zst" ]; then
+    zstd -dcq "$file.zst" > "$to"
+  elif grep -q "/${1##*/}\.ko" "$module_root/modules.builtin"; then
+    return 1
+  else
+    die "$kernel_release has no module $1"
+  fi || die "cannot copy the module $1"
+}
 
 [ "$(uname -m)" = x86_64 ] || die "$(uname -m) is not supported: vt builds and runs VMs on x86-64 (amd64) only"
 
@@ -89,24 +112,22 @@ if [ ! -e "$out/bundle.json" ]; then
   install -m 0755 "$init" "$tree/init"
   for entry in "${modules[@]}"; do
     read -r module group <<< "$entry"
-    file=$module_root/kernel/$module.ko
-    to=$tree/modules/$(basename "$module").ko
-    if [ -e "$file" ]; then
-      install -m 0644 "$file" "$to"
-    elif [ -e "$file.xz" ]; then
-      xz -dc "$file.xz" > "$to"
-    elif [ -e "$file.zst" ]; then
-      zstd -dcq "$file.zst" > "$to"
-    elif ! grep -q "/$(basename "$module")\.ko" "$module_root/modules.builtin"; then
-      die "$kernel_release has no module $module"
-    else
-      continue
+    if copy_module "$module" "$tree/modules"; then
+      echo "/modules/$(basename "$module").ko $group" >> "$tree/etc/vt-modules"
     fi
-    echo "/modules/$(basename "$module").ko $group" >> "$tree/etc/vt-modules"
+  done
+  mkdir "$work/nfs"
+  for entry in "${nfs_modules[@]}"; do
+    read -r module roles <<< "$entry"
+    # Since Linux 6.8, fscache is a part of netfs.
+    [ "$module" != fs/fscache/fscache ] || [ -d "$module_root/kernel/fs/fscache" ] || continue
+    if copy_module "$module" "$work/nfs"; then
+      for role in $roles; do echo "$(basename "$module").ko" >> "$work/nfs/$role"; done
+    fi
   done
   # Without its signature a module is loaded without an RSA check of its own, which costs most of the load under emulation: the bundle's hash
   # covers it, and the kernel is told to accept it by being asked to. See "Module signature appended" in the kernel's module-signing.rst.
-  for module in "$tree"/modules/*.ko; do
+  for module in "$tree"/modules/*.ko "$work"/nfs/*.ko; do
     if [ "$(tail -c 28 "$module")" = "~Module signature appended~" ]; then
       signature=$((16#$(tail -c 32 "$module" | od -An -t x1 -N 4 | tr -d ' ')))
       truncate -s "-$((signature + 12 + 28))" "$module"
@@ -125,8 +146,11 @@ if [ ! -e "$out/bundle.json" ]; then
   install -m 0755 "$init" "$container" "$result"
   gensquashfs -q -c gzip -F <(echo "dir /proc 0755 0 0") "$result/empty.squashfs" > /dev/null
 
+  chmod 0644 "$work"/nfs/*
+  gensquashfs -q -c lz4 --all-root -D "$work/nfs" "$result/nfs.squashfs" > /dev/null
+
   files='{}'
-  for file in vmlinux bzImage initramfs.cpio.zst initramfs.cpio.gz vt-init vt-container empty.squashfs; do
+  for file in vmlinux bzImage initramfs.cpio.zst initramfs.cpio.gz vt-init vt-container empty.squashfs nfs.squashfs; do
     files=$(jq -c --arg f "$file" --arg s "$(sha "$result/$file")" --argjson n "$(stat -c %s "$result/$file")" \
       '. + {($f): {sha256: $s, size_bytes: $n}}' <<< "$files")
   done

@@ -154,6 +154,11 @@ bool shift_owners(int tree, long first_uid) {
     return shifted;
 }
 
+bool make_read_only(int tree) {
+    struct id_map_attributes attributes = {.set = ATTRIBUTE_RDONLY};
+    return syscall(SYS_mount_setattr, tree, "", AT_EMPTY_PATH, &attributes, sizeof attributes) == 0;
+}
+
 bool attach_mount(int tree, int directory) {
     return syscall(SYS_move_mount, tree, "", directory, "", MOVE_FROM_EMPTY_PATH | MOVE_TO_EMPTY_PATH) == 0;
 }

@@ -32,4 +32,6 @@ int clone_mount(const char *path);
 bool shift_owners(int tree, long first_uid);
 bool attach_mount(int tree, int directory);
 
+bool make_read_only(int tree);
+
 #endif

@@ -1,7 +1,8 @@
 // vt-container: makes the root of one container and hands it to an OCI runtime, on the host, as root.
 //
 //   vt-container --dir DIR --first-uid N --init FILE [--root FILE] [--scratch FILE] [--nic NAME] [--hide PATH]...
-//                [--volume FILE UUID ro|rw PATH]... -- RUNTIME create...
+//                [--volume FILE UUID ro|rw PATH]... [--share LOOP FILE ro|rw PATH]... [--bind SOURCE file|dir ro|rw PATH]...
+//                -- RUNTIME create...
 //   vt-container freeze|thaw …   see volume.h
 //   vt-container grow …          see volume.h
 //   vt-container convert …       see convert.h
@@ -40,7 +41,7 @@
 #include "image_owners.h"
 #include "volume.h"
 
-enum { HIDDEN = 4, VOLUMES = 8, CONTROL_FD = 3 };
+enum { HIDDEN = 4, VOLUMES = 8, BINDS = 64, CONTROL_FD = 3 };
 
 // ---- who to kill
 
@@ -179,6 +180,10 @@ int main(int argc, char **argv) {
     }
     struct volume volumes[VOLUMES];
     size_t volume_count = 0;
+    struct share shares[VOLUMES];
+    size_t share_count = 0;
+    struct bind binds[BINDS];
+    size_t bind_count = 0;
     const char *directory = NULL;
     const char *init = NULL;
     const char *image = NULL;
@@ -207,6 +212,16 @@ int main(int argc, char **argv) {
             volumes[volume_count++] = (struct volume){
                 .file = argv[i + 1], .uuid = argv[i + 2], .read_only = strcmp(argv[i + 3], "ro") == 0, .path = argv[i + 4]};
             i += 3;
+        } else if (strcmp(argv[i], "--share") == 0 && share_count < VOLUMES && i + 4 < argc) {
+            shares[share_count++] = (struct share){
+                .loop = argv[i + 1], .file = argv[i + 2], .read_only = strcmp(argv[i + 3], "ro") == 0, .path = argv[i + 4]};
+            i += 3;
+        } else if (strcmp(argv[i], "--bind") == 0 && bind_count < BINDS && i + 4 < argc) {
+            binds[bind_count++] = (struct bind){.source = argv[i + 1],
+                                                .file = strcmp(argv[i + 2], "file") == 0,
+                                                .read_only = strcmp(argv[i + 3], "ro") == 0,
+                                                .path = argv[i + 4]};
+            i += 3;
         } else {
             fprintf(stderr, "unexpected argument %s\n", argv[i]);
             return 2;
@@ -234,6 +249,12 @@ int main(int argc, char **argv) {
     make_root(image, scratch, first_uid);
     for (size_t v = 0; v < volume_count; v++) {
         volume_mount(&volumes[v], v, first_uid);
+    }
+    for (size_t s = 0; s < share_count; s++) {
+        volume_share(&shares[s], first_uid);
+    }
+    for (size_t b = 0; b < bind_count; b++) {
+        volume_bind(&binds[b], first_uid);
     }
     listen_for_host();
     create(argv + i + 1);

@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <linux/fs.h>
 #include <linux/loop.h>
 #include <linux/securebits.h>
@@ -63,36 +62,43 @@ static void grow(int tree, int disk) {
     close(root);
 }
 
-// Creates missing directories as the container's root. The image and other volumes are untrusted, so no symbolic link is followed.
-static int open_mount_point(const char *path, long first_uid) {
-    char components[PATH_MAX];
-    snprintf(components, sizeof components, "%s", path);
-    int at = open("rootfs", O_PATH | O_DIRECTORY | O_CLOEXEC);
+// Until it is called with 0, new files belong to this user. The process retains its capabilities.
+static void create_as(long uid) {
+    int error = errno;
     int secure_bits = prctl(PR_GET_SECUREBITS, 0, 0, 0, 0);
     if (prctl(PR_SET_SECUREBITS, secure_bits | SECBIT_NO_SETUID_FIXUP, 0, 0, 0) < 0) {
         die("retain capabilities");
     }
-    setfsuid((uid_t)first_uid);
-    setfsgid((gid_t)first_uid);
-    mode_t mask = umask(022);
-    for (const char *name = strtok(components, "/"); name != NULL && at >= 0; name = strtok(NULL, "/")) {
-        errno = EINVAL;
-        bool exists = strcmp(name, "..") != 0 && (mkdirat(at, name, 0755) == 0 || errno == EEXIST);
-        int next = exists ? openat(at, name, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC) : -1;
-        int error = errno;
-        close(at);
-        errno = error;
-        at = next;
-    }
-    int error = errno;
-    umask(mask);
-    setfsuid(0);
-    setfsgid(0);
+    setfsuid((uid_t)uid);
+    setfsgid((gid_t)uid);
+    umask(022);
     if (prctl(PR_SET_SECUREBITS, secure_bits, 0, 0, 0) < 0) {
         die("restore the secure bits");
     }
     errno = error;
-    return at;
+}
+
+static void require_mounted(bool mounted, const char *path) {
+    if (!mounted) {
+        fprintf(stderr, "mount a volume at %s: %s\n", path, strerror(errno));
+        exit(EXIT_NOT_MOUNTED);
+    }
+}
+
+static void attach_shifted(int tree, const char *path, long first_uid) {
+    require_mounted(tree >= 0 && shift_owners(tree, first_uid), path);
+    create_as(first_uid);
+    int target = mount_point_open("rootfs", path, false);
+    create_as(0);
+    require_mounted(target >= 0 && attach_mount(tree, target), path);
+    close(target);
+    close(tree);
+}
+
+void volume_bind(const struct bind *bind, long first_uid) {
+    create_as(first_uid);
+    require_mounted(mount_point_bind("rootfs", bind), bind->path);
+    create_as(0);
 }
 
 void volume_mount(const struct volume *volume, size_t index, long first_uid) {
@@ -109,24 +115,18 @@ void volume_mount(const struct volume *volume, size_t index, long first_uid) {
     if (tree >= 0 && !volume->read_only) {
         grow(tree, disk);
     }
-    int target = tree >= 0 && shift_owners(tree, first_uid) ? open_mount_point(volume->path, first_uid) : -1;
-    if (target < 0 || !attach_mount(tree, target)) {
-        fprintf(stderr, "mount a volume at %s: %s\n", volume->path, strerror(errno));
-        exit(EXIT_NOT_MOUNTED);
-    }
+    attach_shifted(tree, volume->path, first_uid);
     snprintf(record, sizeof record, "volume%zu", index);
     if (!file_create(record, device, strlen(device), 0600)) {
         die("%s", record);
     }
-    close(target);
-    close(tree);
     close(loop);
     close(disk);
 }
 
 // Reaches a volume through its loop device, because the container controls every path that leads to its mount. The device stays open,
 // so that it cannot be reassigned after the check. Returns -1 if it no longer belongs to the file.
-static int open_mounted(const char *loop, const char *file) {
+static int mount_again(const char *loop, const char *file) {
     struct loop_info64 backing;
     struct stat expected;
     int device = open(loop, O_RDONLY | O_CLOEXEC);
@@ -138,11 +138,25 @@ static int open_mounted(const char *loop, const char *file) {
     if (tree < 0 && errno == EBUSY) {  // it is mounted read-only, by request or after an I/O error
         tree = mount_ext4(loop, true);
     }
+    if (tree < 0) {
+        die("mount the file system on %s", loop);
+    }
+    return tree;
+}
+
+static int open_mounted(const char *loop, const char *file) {
+    int tree = mount_again(loop, file);
     int root = tree < 0 ? -1 : open_root(tree);
-    if (root < 0) {
+    if (tree >= 0 && root < 0) {
         die("open the file system on %s", loop);
     }
     return root;
+}
+
+void volume_share(const struct share *share, long first_uid) {
+    int tree = mount_again(share->loop, share->file);
+    require_mounted(tree >= 0 && (!share->read_only || make_read_only(tree)), share->path);
+    attach_shifted(tree, share->path, first_uid);
 }
 
 int volume_grow(const char *loop, const char *file) {

@@ -5,6 +5,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "../src/mount_point.h"
+
 struct volume {
     const char *file;
     const char *uuid;
@@ -14,6 +16,19 @@ struct volume {
 
 // Locks the volume, grows its file system to the size of its file, and mounts it below "rootfs" with shifted owners. Exits on failure.
 void volume_mount(const struct volume *volume, size_t index, long first_uid);
+
+struct share {
+    const char *loop;
+    const char *file;
+    bool read_only;
+    const char *path;
+};
+
+// Mounts a volume that the host has already mounted for another container. Exits on failure.
+void volume_share(const struct share *share, long first_uid);
+
+// Mounts a part of a volume at another path of the container. Exits on failure.
+void volume_bind(const struct bind *bind, long first_uid);
 
 // vt-container grow LOOP FILE: grows the loop device and its mounted file system to the size of the file.
 int volume_grow(const char *loop, const char *file);

@@ -1,5 +1,6 @@
 #include "boot.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>
@@ -12,6 +13,7 @@
 
 #include "ack.h"
 #include "activity.h"
+#include "binds.h"
 #include "clock.h"
 #include "container.h"
 #include "exec.h"
@@ -30,10 +32,12 @@
 #include "modules.h"
 #include "mounts.h"
 #include "net.h"
+#include "nfs.h"
 #include "own_init.h"
 #include "process.h"
 #include "relay.h"
 #include "secrets.h"
+#include "share_server.h"
 #include "substitution.h"
 #include "version.h"
 #include "volumes.h"
@@ -52,6 +56,7 @@ static struct {
     uint32_t config_crc;
     struct family workload;  // also of the prestart command that runs
     bool own_init;           // the workload is PID 1 of its own namespace
+    bool server_stopping;    // the workload is stopped only because the server of its shared volumes is
     size_t prestart_next;
     bool prestart_timed_out;
     struct timer deadline;  // of a prestart, of the grace, of the delivery
@@ -132,6 +137,10 @@ void boot_fail(const char *reason, const char *detail, const char *message) {
 }
 
 static void exited(int code, int signal, bool oom, const char *detail) {
+    if (boot.server_stopping) {  // not a result of the workload, which must start again whatever its restart policy
+        boot_fail("volume_attach_failed", "server_stopped", "the server of the shared volumes has stopped");
+        return;
+    }
     if (oom) {
         log_system("oom_killed");
     }
@@ -150,6 +159,16 @@ static void exited(int code, int signal, bool oom, const char *detail) {
 
 // ---- the steps after the config
 
+static int start_share_server(char *why, size_t why_size) {
+    pid_t idle = share_server_start(&boot.config, boot.options->machine);
+    if (idle < 0) {
+        snprintf(why, why_size, "file server: %s", strerror(errno));
+        return EXEC_NOT_RUN;
+    }
+    boot.workload.leader = idle;
+    return 0;
+}
+
 static void start_workload(void) {
     bool has_init = boot.options->pid1 && own_init_wanted(boot.config.argv[0]);
     boot.own_init = has_init && boot.options->machine;
@@ -163,7 +182,8 @@ static void start_workload(void) {
                           .out = log_stdout_fd(),
                           .err = log_stderr_fd()};
     char why[128];
-    int failure = process_spawn(&boot.workload, "workload", &boot.config, &spawn, why, sizeof why);
+    int failure = boot.config.serves_volumes ? start_share_server(why, sizeof why)
+                                             : process_spawn(&boot.workload, "workload", &boot.config, &spawn, why, sizeof why);
     if (failure != 0) {
         initlog("boot", "exec_failed", why);
         log_system("exec_failed %s", why);
@@ -268,6 +288,22 @@ static bool substitute_commands(void) {
     return true;
 }
 
+static void after_mounts(void);
+static void stop(int signal, int grace_ms);
+
+static void on_binds(enum binds_event event) {
+    if (event == BINDS_MOUNTED && boot.phase == SECRETS) {
+        after_mounts();
+    } else if (event == BINDS_FAILED) {
+        boot_fail("volume_attach_failed", "mount_failed", "a volume could not be mounted");
+    } else if (event == BINDS_SERVER_LOST) {
+        boot_fail("volume_attach_failed", "server_lost", "the server of the shared volumes has failed");
+    } else if (event == BINDS_SERVER_STOPPING && boot.phase < STOPPING) {
+        boot.server_stopping = true;
+        stop(boot.config.image_stop_signal != 0 ? boot.config.image_stop_signal : boot.config.stop_signal, boot.config.stop_grace_ms);
+    }
+}
+
 static void after_secrets(const char *failure) {
     if (boot.phase != SECRETS) {
         return;  // stopped meanwhile
@@ -282,6 +318,10 @@ static void after_secrets(const char *failure) {
     if (boot.config.secrets) {
         boot_mark("secrets");
     }
+    if (boot.options->machine && boot.config.serves_volumes && !nfs_prepare_server()) {
+        boot_fail("volume_attach_failed", "mount_failed", strerror(errno));
+        return;
+    }
     if (boot.options->machine && boot.config.volume_count > 0) {
         char why[256];
         const char *detail = volumes_mount(&boot.config, why, sizeof why);
@@ -291,6 +331,14 @@ static void after_secrets(const char *failure) {
         }
         boot_mark("volumes");
     }
+    if (boot.options->pid1 && boot.config.bind_count > 0) {
+        binds_start(&boot.config, on_binds);
+    } else {
+        after_mounts();
+    }
+}
+
+static void after_mounts(void) {
     for (size_t i = 0; boot.options->pid1 && i < boot.config.file_count; i++) {
         if (!write_file(&boot.config.files[i])) {
             boot_fail("rootfs_build_failed", "file", "a file of the manifest could not be written");
@@ -374,8 +422,12 @@ static void stop(int signal, int grace_ms) {
             boot.phase = STOPPING;
             log_system("stopping");
             exec_stop_all();
-            // An image chose its signal for its main process; children may not expect it.
-            kill(boot.config.image_stop_signal != 0 ? boot.workload.leader : signal_target(), signal);
+            if (boot.config.serves_volumes) {
+                share_server_drain();
+            } else {
+                // An image chose its signal for its main process; children may not expect it.
+                kill(boot.config.image_stop_signal != 0 ? boot.workload.leader : signal_target(), signal);
+            }
             boot.deadline.fire = on_grace_over;
             timer_set(&boot.deadline, (uint64_t)grace_ms);
             break;
@@ -394,7 +446,8 @@ static void stop(int signal, int grace_ms) {
 }
 
 void boot_child_ended(pid_t pid, int status) {
-    if (freeze_child_ended(pid, status) || grow_child_ended(pid, status) || exec_child_ended(pid, status) || pid != boot.workload.leader) {
+    if (freeze_child_ended(pid, status) || grow_child_ended(pid, status) || exec_child_ended(pid, status) ||
+        binds_child_ended(pid, status) || pid != boot.workload.leader) {
         return;
     }
     boot.workload.leader = boot.phase == ENDED ? 0 : boot.workload.leader;
@@ -551,6 +604,17 @@ static void on_listener(const struct json *message) {
     acknowledge(message, true, listeners_scope((uint16_t)port), "");
 }
 
+static void on_share_end(const struct json *message) {
+    const char *text = json_text(message, "address");
+    struct in6_addr address;
+    bool valid = text != NULL && inet_pton(AF_INET6, text, &address) == 1;
+    acknowledge(message, valid, valid ? "" : "message_invalid", "");
+    if (valid) {
+        share_server_revoke(&address);
+        binds_peer_ended(&address);
+    }
+}
+
 static void on_message(const struct json *message) {
     const char *type = json_text(message, "type");
     int64_t number;
@@ -590,6 +654,10 @@ static void on_message(const struct json *message) {
         on_freeze(message, false);
     } else if (strcmp(type, "fs_grow") == 0) {
         grow_on_message(message, &boot.config, boot.phase == PRESTART || boot.phase == RUNNING);
+    } else if (strcmp(type, "share") == 0) {
+        share_server_grant(message);
+    } else if (strcmp(type, "share_end") == 0) {
+        on_share_end(message);
     } else if (strcmp(type, "hold") == 0) {
         bool held = json_integer(json_member(message, "timeout_ms"), 1, HOLD_MS_MAX, &number) && family_hold_all(true);
         if (held) {

@@ -401,6 +401,38 @@ static void read_volumes(struct check *c, struct config *config, const struct js
     }
 }
 
+static char *mount_path(struct check *c, const struct json *object, const char *key) {
+    char *path = text(c, object, key, 2200);
+    if (path != NULL && !is_mount_target(path)) {
+        bad(c, "binds.%s: not an allowed path", key);
+    }
+    return path;
+}
+
+static void read_binds(struct check *c, struct config *config, const struct json *binds) {
+    static const char *const keys[] = {"mounts", "shares", "server_address", "serves", NULL};
+    static const char *const mount_keys[] = {"source", "path", "read_only", "file", NULL};
+    static const char *const share_keys[] = {"path", "read_only", NULL};
+    if (binds == NULL || !known_keys(c, binds, "binds", keys)) {
+        return;
+    }
+    const struct json *mounts = array(c, binds, "mounts", CONFIG_BINDS);
+    for (const struct json *m = mounts ? mounts->child : NULL; m != NULL && known_keys(c, m, "binds.mounts", mount_keys); m = m->next) {
+        config->binds[config->bind_count++] = (struct bind){.source = mount_path(c, m, "source"),
+                                                            .path = mount_path(c, m, "path"),
+                                                            .read_only = boolean(c, m, "read_only"),
+                                                            .file = boolean(c, m, "file")};
+    }
+    const struct json *shares = array(c, binds, "shares", CONFIG_VOLUMES);
+    for (const struct json *s = shares ? shares->child : NULL; s != NULL && known_keys(c, s, "binds.shares", share_keys); s = s->next) {
+        config->shares[config->share_count++] = (struct config_share){.path = mount_path(c, s, "path"), .read_only = boolean(c, s, "read_only")};
+    }
+    if (config->share_count > 0) {
+        address(c, "binds.server_address", json_text(binds, "server_address"), &config->share_server);
+    }
+    config->serves_volumes = boolean(c, binds, "serves");
+}
+
 static void read_files(struct check *c, struct config *config, const struct json *document) {
     static const char *const keys[] = {"path", "content", "executable", NULL};
     const struct json *list = json_member(document, "files") != NULL ? array(c, document, "files", CONFIG_FILES) : NULL;
@@ -437,7 +469,7 @@ static void read_substituted(struct check *c, struct config *config, const struc
 bool config_read(struct config *config, const struct json *document, char *error, size_t error_size) {
     static const char *const keys[] = {"version", "instance_id", "hostname", "process", "prestart",    "network",
                                        "secrets", "scratch", "scratch_bytes", "volumes",  "stop_signal", "stop_grace_ms",
-                                       "secrets_env", "secrets_files", "files", "substitute_secrets", NULL};
+                                       "secrets_env", "secrets_files", "files", "substitute_secrets", "binds", NULL};
     struct check c = {.error = error, .size = error_size};
     *config = (struct config){0};
     if (!known_keys(&c, document, "config", keys)) {
@@ -468,6 +500,7 @@ bool config_read(struct config *config, const struct json *document, char *error
         config->scratch_bytes = (uint64_t)integer(&c, document, "scratch_bytes", 1, (int64_t)1 << 44);
     }
     read_volumes(&c, config, document);
+    read_binds(&c, config, json_member(document, "binds"));
     read_files(&c, config, document);
     read_substituted(&c, config, json_member(document, "substitute_secrets"));
     config->stop_signal = signal_number(json_text(document, "stop_signal"));
@@ -533,6 +566,13 @@ void config_free(struct config *config) {
     }
     for (size_t i = 0; i < config->volume_count; i++) {
         free(config->volumes[i].path);
+    }
+    for (size_t i = 0; i < config->bind_count; i++) {
+        free(config->binds[i].source);
+        free(config->binds[i].path);
+    }
+    for (size_t i = 0; i < config->share_count; i++) {
+        free(config->shares[i].path);
     }
     for (size_t i = 0; i < config->file_count; i++) {
         free(config->files[i].path);

@@ -8,6 +8,10 @@
 #include <sys/types.h>
 
 #include "json.h"
+#include "mount_point.h"
+
+// Holds the volumes from which bind mounts are taken.
+#define CONFIG_VOLUME_ROOT "/.vt/volumes"
 
 enum { CONFIG_GROUPS = 64, CONFIG_PRESTART = 2, CONFIG_VOLUMES = 8, CONFIG_DNS = 3, CONFIG_SEARCH = 6, CONFIG_JOINED = 3 };
 enum { CONFIG_FILES = 32, CONFIG_SUBSTITUTED = 256 };
@@ -20,6 +24,13 @@ struct config_prestart {
 struct config_volume {
     char *path;
     unsigned char uuid[16];
+    bool read_only;
+};
+
+enum { CONFIG_BINDS = 64 };
+
+struct config_share {
+    char *path;
     bool read_only;
 };
 
@@ -81,6 +92,12 @@ struct config {
     uint64_t scratch_bytes;  // of a kept one
     struct config_volume volumes[CONFIG_VOLUMES];
     size_t volume_count;
+    struct bind binds[CONFIG_BINDS];  // parents first
+    size_t bind_count;
+    struct config_share shares[CONFIG_VOLUMES];
+    size_t share_count;
+    struct in6_addr share_server;
+    bool serves_volumes;  // instead of running argv
     struct config_file files[CONFIG_FILES];
     size_t file_count;
     int stop_signal;

@@ -12,6 +12,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "binds.h"
 #include "buf.h"
 #include "container.h"
 #include "disk.h"
@@ -19,6 +20,7 @@
 #include "freeze.h"
 #include "modules.h"
 #include "net.h"
+#include "nfs.h"
 #include "volumes.h"
 
 enum { RUN_DEPTH = 4, RUN_DIRECTORIES = 256 };
@@ -403,7 +405,8 @@ bool mounts_etc(const struct config *config, const char *root, char *why, size_t
 
 void mounts_end(void) {
     freeze_end_all();
-    sync();
+    nfs_stop_server();
+    binds_flush_and_unmount();
     volumes_unmount();
     FILE *mounts = fopen("/proc/self/mounts", "re");
     char device[256];

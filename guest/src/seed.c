@@ -108,8 +108,18 @@ static bool copy_entry(int directory, const char *name, const struct stat *entry
 }
 
 static bool move_entry(int directory, const char *name, const struct stat *entry, const struct walk *walk) {
-    (void)entry;
-    return renameat(directory, name, walk->target, name) == 0;
+    struct stat existing;
+    if (fstatat(walk->target, name, &existing, AT_SYMLINK_NOFOLLOW) < 0) {
+        return renameat(directory, name, walk->target, name) == 0;
+    }
+    if (!S_ISDIR(entry->st_mode) || !S_ISDIR(existing.st_mode)) {
+        return true;
+    }
+    // It leads to a nested mount.
+    struct walk below = {.target = open_directory(walk->target, name)};
+    bool merged = below.target >= 0 && fchown(below.target, entry->st_uid, entry->st_gid) == 0 && each_entry(directory, name, move_entry, &below);
+    close_keeping_errno(below.target);
+    return merged;
 }
 
 static void remove_staging(int volume) {
@@ -120,15 +130,14 @@ static void remove_staging(int volume) {
     errno = error;
 }
 
-bool seed_volume(int image, int volume) {
-    int64_t bytes_left = (int64_t)SEED_MAX_MIB << 20;
-    int entries_left = SEED_MAX_ENTRIES;
+static bool seed(int image, int volume, int64_t bytes_left, int max_entries) {
+    int entries_left = max_entries;
     struct walk walk = {.bytes_left = &bytes_left, .entries_left = &entries_left};
     remove_staging(volume);  // of a boot that was interrupted
     if (!each_entry(image, ".", measure, &walk)) {
         return false;
     }
-    if (entries_left == SEED_MAX_ENTRIES) {
+    if (entries_left == max_entries) {
         return true;
     }
     struct walk into_staging = {.target = mkdirat(volume, SEED_STAGING, 0700) == 0 ? open_directory(volume, SEED_STAGING) : -1};
@@ -139,3 +148,7 @@ bool seed_volume(int image, int volume) {
     remove_staging(volume);
     return done;
 }
+
+bool seed_volume(int image, int volume) { return seed(image, volume, (int64_t)SEED_MAX_MIB << 20, SEED_MAX_ENTRIES); }
+
+bool seed_volume_unbounded(int image, int volume) { return seed(image, volume, INT64_MAX, INT_MAX); }

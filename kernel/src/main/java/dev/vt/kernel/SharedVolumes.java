@@ -8,7 +8,7 @@ public final class SharedVolumes {
     /** Followed by its name, the path of a whole volume from which bind mounts are taken. */
     public static final String ROOT = "/.vt/volumes/";
 
-    /** The driver capability that the server and every process with bind mounts require. */
+    /** The driver capability that the server and the processes with only private bind mounts require. */
     public static final String BINDS_CAPABILITY = "volume_binds";
 
     /** The driver capability that exactly the processes which mount a shared volume require. */

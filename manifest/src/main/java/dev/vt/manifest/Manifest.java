@@ -111,9 +111,9 @@ public final class Manifest {
         return names.stream().sorted().toList();
     }
 
-    /** Whether it has a shared volume, or a mount that is nested, repeated or of a subpath. */
+    /** Whether it has the key {@code shared} or {@code file}, or a mount that is nested, repeated or of a subpath. */
     public boolean usesBindMounts() {
-        return !MountLayout.sharedNames(normalized).isEmpty()
+        return normalized.path("volumes").findValue("shared") != null || normalized.path("processes").valueStream().anyMatch(process -> process.path("mounts").findValue("file") != null)
                 || normalized
                         .path("processes")
                         .valueStream()

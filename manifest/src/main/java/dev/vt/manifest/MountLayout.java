@@ -60,7 +60,7 @@ record MountLayout(List<Mount> devices, List<Bind> binds) {
                                 || MountPaths.overlaps(other.path(), mount.path()));
     }
 
-    static List<String> sharedNames(JsonNode document) {
+    private static List<String> sharedNames(JsonNode document) {
         return document.path("volumes")
                 .valueStream()
                 .filter(volume -> volume.path("shared").asBoolean())

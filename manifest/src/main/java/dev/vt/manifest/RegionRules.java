@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Validation rules of the keys {@code regions} and {@code fallback} of one process. */
-record RegionRules(Fields process, Findings findings) {
+record RegionRules(Fields process, boolean hasPrivateVolume, Findings findings) {
     void check() {
         if (process.has("regions")) {
             counts(process.sub("regions"));
@@ -29,12 +29,14 @@ record RegionRules(Fields process, Findings findings) {
         long max = process.sub("scaling").whole("max").map(Whole::value).orElse(100L);
         if (total == 0) {
             findings.add(E_RANGE, regions.at(), "at least one region must have a replica, as in { fra = 1 }");
-        } else if (total > 1 && hasMounts()) {
+        } else if (total > 1 && hasPrivateVolume) {
             findings.add(
                     E_VOLUME_REPLICA_LIMIT,
                     regions.at(),
-                    "a process with mounts stays with its volumes, so name one region with the count 1");
-        } else if (total > max) {
+                    "a process with a private volume has one replica, so name one region with the count 1");
+        } else if (hasMounts() && regions.table().entries().keySet().stream().flatMap(name -> regions.whole(name).stream()).noneMatch(count -> count.value() == total)) {
+findings.add(E_VALUE, regions.at(), "a process with mounts stays with its volumes, so name one region");
+} else if (total > max) {
             findings.add(
                     E_RANGE, regions.at(), "the counts add up to " + total + ", more than scaling.max (" + max + ")");
         } else if (total < min) {

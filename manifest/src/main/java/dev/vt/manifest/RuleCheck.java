@@ -98,7 +98,7 @@ final class RuleCheck {
         files(process);
         scaling(process);
         autoscaling(process);
-        new RegionRules(process, findings).check();
+        new RegionRules(process, MountRules.hasPrivateVolume(root, process), findings).check();
         placement(process.sub("placement"));
         if (!MountRules.hasPrivateVolume(root, process)) {
             rollout(process.sub("deploy"), root.sub("deploy"));

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels stored with the VM and returned by {@link VmDriver#adopt}
  * @param nested whether the guest may run VMs of its own ({@link Capability#NESTED_VIRTUALIZATION})
  * @param peripherals only with {@link Firmware}; null for a VM that an earlier release started without them
+ * @param binds only for a driver with {@link HostVolumes}, which uses them at creation and does not store them
  */
 public record VmSpec(
         String id,
@@ -31,7 +32,8 @@ public record VmSpec(
         List<Nic> nics,
         Map<String, String> labels,
         boolean nested,
-        @Nullable Peripherals peripherals) {
+        @Nullable Peripherals peripherals,
+        @Nullable VolumeBinds binds) {
     /**
      * The least memory that a hypervisor gives a machine. The kernel is loaded up to 62 MiB, so a guest of 64 MiB cannot
      * boot. The difference fits in the overhead that is reserved for each VM.
@@ -56,7 +58,7 @@ public record VmSpec(
             List<Nic> nics,
             Map<String, String> labels,
             boolean nested) {
-        this(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, null);
+        this(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, null, null);
     }
 
     /** Creates the spec of a VM without nested virtualization. */
@@ -105,11 +107,15 @@ public record VmSpec(
     }
 
     public VmSpec withDisks(List<Disk> others) {
-        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels, nested, peripherals);
+        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels, nested, peripherals, binds);
     }
 
     public VmSpec withPeripherals(@Nullable Peripherals others) {
-        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, others);
+        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, others, binds);
+    }
+
+    public VmSpec withBinds(@Nullable VolumeBinds others) {
+        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, peripherals, others);
     }
 
     /**

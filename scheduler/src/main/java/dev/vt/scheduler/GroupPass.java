@@ -9,6 +9,7 @@ import dev.vt.scheduler.view.InstanceView;
 import dev.vt.scheduler.view.NodeHealth;
 import dev.vt.scheduler.view.Reasons;
 import dev.vt.scheduler.view.RestartPolicy;
+import dev.vt.scheduler.view.VolumeServer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,10 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
     final GroupView group;
     final @Nullable GroupSpec spec;
     final int wanted;
+
+/** Null unless the group mounts shared volumes. */
+final @Nullable VolumeServer server;
+
     final Replacements replacements;
     final List<InstanceView> instances;
 
@@ -48,6 +53,10 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
         List<InstanceView> sorted = new ArrayList<>(group.instances());
         sorted.sort(Comparator.comparing(InstanceView::id));
         this.instances = sorted;
+this.server = spec != null && spec.sharesVolumes() ? VolumeServer.of(pass.snapshot, group.key().envId()).orElse(null) : null;
+if (server != null && !server.ready() && wanted > 0) {
+held = Missing.progress(Reasons.WAITING_FOR_DEPENDENCY, VolumeServer.WAITING);
+}
     }
 
     static GroupPass of(Pass pass, GroupView group) {
@@ -74,7 +83,8 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
     }
 
     final boolean matches(InstanceView instance) {
-        return spec != null && spec.hash().equals(instance.specHash());
+        boolean volumesMoved = server != null && instance.status() != InstanceStatus.STOPPED && !server.nodeId().equals(instance.nodeId());
+return spec != null && spec.hash().equals(instance.specHash()) && !volumesMoved;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.vt.scheduler;
 
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.scheduler.placement.Placement;
 import dev.vt.scheduler.view.DesiredState;
 import dev.vt.scheduler.view.GroupView;
@@ -9,6 +10,7 @@ import dev.vt.scheduler.view.NodeHealth;
 import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 import dev.vt.scheduler.view.Reasons;
+import dev.vt.scheduler.view.VolumeServer;
 import dev.vt.scheduler.view.VolumeView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +71,9 @@ final class InPlacePass extends GroupPass {
             leave(instance, Reasons.VOLUME_MOVING);
         } else if (pass.node(instance).map(NodeView::drainForced).orElse(false) && pass.onDrainingNode(instance)) {
             leave(instance, Reasons.NODE_DRAINING);
-        } else if (held != null) {
+        } else if (holdsSharedVolume(instance)) {
+leave(instance, Reasons.ROLLOUT_REPLACE);
+} else if (held != null) {
             keeper = instance;
         } else if (!matches(instance)) {
             replaceOld(instance);
@@ -80,7 +84,13 @@ final class InPlacePass extends GroupPass {
         }
     }
 
-    private void assessLost(InstanceView instance) {
+    /** A volume that has become shared must be released before its server, and so any successor, can start. */
+private boolean holdsSharedVolume(InstanceView instance) {
+return !group.key().processType().equals(SharedVolumes.SERVER)
+&& VolumeServer.of(pass.snapshot, group.key().envId()).filter(found -> instance.volumeIds().stream().anyMatch(found.volumeIds()::contains)).isPresent();
+}
+
+private void assessLost(InstanceView instance) {
         boolean fenced = pass.node(instance).map(NodeView::fenced).orElse(true);
         if (fenced) {
             pass.leave(group.key(), instance, DesiredState.STOPPED, 0, Reasons.NODE_OFFLINE);

@@ -168,8 +168,8 @@ public final class BootJob {
     }
 
     private void fail(BootOutcome outcome, Exception cause) {
-        if (!cancelled.get()) {
-            log.warn(
+        if (!cancelled.get() && !outcome.detail().equals(VolumeSharing.WAITING)) {
+log.warn(
                     "boot failed instance={} boot={} reason={} detail={}",
                     spec.instanceId(),
                     bootId,
@@ -209,10 +209,9 @@ public final class BootJob {
             reached("vmm");
             return new FirmwareGuest(driver, id, bootId, listener.events(this));
         }
-        RootFilesystem root = host.images().rootfs(id, spec.orgId(), spec.image());
+        RootFilesystem root = machine.root(spec.image());
         reached("image");
-        GuestConfig config = GuestConfigs.of(
-                spec, root, host.scratch().kind(), spec.lifecycle().stopGraceS());
+        GuestConfig config = machine.guestConfig(root);
         if (secrets != null && secrets.versionId() != null) {
             host.secrets().prepare(id, secrets.versionId());
         }
@@ -266,7 +265,7 @@ public final class BootJob {
 
     /** Takes a matching standby VM, if any. Standby VMs have no slots for volumes. */
     private Optional<StandbyVms.Standby> standby() {
-        return wantsSnapshot() && spec.mounts().isEmpty()
+        return wantsSnapshot() && spec.mounts().isEmpty() && !spec.process().sharesVolumes()
                 ? host.standbys()
                         .take(
                                 driver,
@@ -393,14 +392,12 @@ public final class BootJob {
         }
         try {
             // The guest has booted already, so this needs no registry.
-            RootFilesystem root = host.images()
-                    .rootfs(spec.instanceId(), spec.orgId(), spec.image().withoutPullAlways());
+            RootFilesystem root = machine.root(spec.image().withoutPullAlways());
             WorkloadSpec.Secrets secrets = spec.secrets();
             if (secrets != null && secrets.versionId() != null) {
                 host.secrets().prepare(spec.instanceId(), secrets.versionId());
             }
-            GuestConfig config = GuestConfigs.of(
-                    spec, root, host.scratch().kind(), spec.lifecycle().stopGraceS());
+            GuestConfig config = machine.guestConfig(root);
             return configured(channel, config, deadlines.resumed());
         } catch (BootException | SecretsUnavailableException | InterruptedException e) {
             channel.close();

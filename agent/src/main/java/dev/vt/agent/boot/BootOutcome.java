@@ -102,10 +102,11 @@ public sealed interface BootOutcome {
         }
 
         /**
-         * Returns whether the boot only waits for a server to provide secrets or a lease. That does not count as a failed boot.
+         * Returns whether the boot only waits for a server to provide secrets, a lease or shared volumes. That does not count as a failed boot.
          */
         public boolean isWait() {
             return reason.equals(LEASE_EXPIRED)
+ || detail.equals(VolumeSharing.WAITING)
                     || (reason.equals("secrets_injection_failed") && detail.equals("servers_unreachable"));
         }
     }

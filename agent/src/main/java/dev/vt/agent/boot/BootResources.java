@@ -7,10 +7,12 @@ import dev.vt.runtime.HostVolumes;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDrivers;
 import dev.vt.runtime.VmSpec;
+import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.channel.GuestConfig;
 import dev.vt.runtime.channel.SecretsUnavailableException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -174,7 +176,12 @@ public record BootResources(
                 String instanceId, List<WorkloadSpec.Mount> mounts, Optional<HostVolumes> host, Runnable converting)
                 throws InterruptedException;
 
-        /** Marks the instance's volumes as in use. */
+        /** Returns the instances of an environment on this node that have an open channel. */
+default Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
+return Map.of();
+}
+
+/** Marks the instance's volumes as in use. */
         void started(String instanceId);
 
         /** Marks the instance's volumes as detaching. */

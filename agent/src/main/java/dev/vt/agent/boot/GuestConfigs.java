@@ -8,6 +8,7 @@ import dev.vt.images.rootfs.UserTable;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
+import dev.vt.runtime.VolumeBinds;
 import dev.vt.runtime.channel.GuestConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ final class GuestConfigs {
     private GuestConfigs() {}
 
     /** @throws BootException {@code config_invalid} or {@code user_unresolved} */
-    static GuestConfig of(WorkloadSpec spec, RootFilesystem root, GuestConfig.Scratch scratch, int stopGraceS) {
+    static GuestConfig of(WorkloadSpec spec, RootFilesystem root, GuestConfig.Scratch scratch, int stopGraceS, @Nullable VolumeBinds binds) {
         ImageConfig image = root.config();
         UserTable.Resolved user = root.users()
                 .resolve(firstNonNull(spec.process().user(), image.user(), ""))
@@ -71,7 +72,7 @@ final class GuestConfigs {
                 spec.process().files().stream()
                         .map(file -> new GuestConfig.File(file.path(), file.content(), file.executable()))
                         .toList(),
-                secrets == null ? List.of() : secrets.substitute());
+                secrets == null ? List.of() : secrets.substitute(), binds);
     }
 
     /** Returns the IPv4 settings of {@code eth0}, which follow from its IPv6 address. */

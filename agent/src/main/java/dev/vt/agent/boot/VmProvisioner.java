@@ -5,6 +5,7 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.rootfs.RootFilesystem;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmSpec;
+import dev.vt.runtime.VolumeBinds;
 import dev.vt.runtime.channel.GuestConfig;
 import dev.vt.runtime.channel.SecretsUnavailableException;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ public final class VmProvisioner {
     private final VmDriver driver;
     private final String bootId;
     private @Nullable Path bundle;
+    private @Nullable VolumeBinds binds;
 
     public VmProvisioner(BootResources host, WorkloadSpec spec, VmDriver driver, String bootId) {
         this.host = host;
@@ -67,7 +69,17 @@ public final class VmProvisioner {
         return vmSpec(disks(root, List.of()), openNics());
     }
 
-    Optional<VmSpec.Firmware> firmware() {
+    RootFilesystem root(WorkloadSpec.Image image) throws InterruptedException {
+return VolumeSharing.isServer(spec) ? VolumeSharing.serverRoot(spec, VolumeSharing.modules(bundle(), driver)) : host.images().rootfs(spec.instanceId(), spec.orgId(), image);
+}
+
+/** Builds the guest's configuration and obtains access to its shared volumes. Call it before {@link #vmSpec}. */
+GuestConfig guestConfig(RootFilesystem root) throws InterruptedException {
+binds = VolumeSharing.prepare(host, spec, bootId).orElse(null);
+return GuestConfigs.of(spec, root, host.scratch().kind(), spec.lifecycle().stopGraceS(), binds);
+}
+
+Optional<VmSpec.Firmware> firmware() {
         return Optional.ofNullable(spec.boot())
                 .map(WorkloadSpec.Boot::firmware)
                 .map(word -> VmSpec.Firmware.valueOf(word.toUpperCase(Locale.ROOT)));
@@ -193,13 +205,19 @@ public final class VmProvisioner {
         List<VmSpec.Disk> disks = new ArrayList<>(
                 disks(root.path(), scratch, ephemeral ? spec.resources().scratchBytes() : 0));
         disks.addAll(volumes);
+if (!spec.process().binds().isEmpty()) {
+Path modules = VolumeSharing.modules(bundle(), driver);
+if (spec.process().sharesVolumes() && driver.hostVolumes().isEmpty()) {
+disks.add(new VmSpec.Disk(modules, true, "modules", false));
+}
+}
         disks.addAll(
                 host.scratch().dataDisks(spec.instanceId(), spec.resources().disks()));
         return disks;
     }
 
     VmSpec vmSpec(List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {
-        return vmSpec(new VmSpec.Kernel(bundle()), disks, nics);
+        return vmSpec(new VmSpec.Kernel(bundle()), disks, nics).withBinds(driver.hostVolumes().isPresent() ? binds : null);
     }
 
     private VmSpec vmSpec(VmSpec.Boot boot, List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {

@@ -1,10 +1,12 @@
 package dev.vt.agent.diskjob;
 
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.HostVolumes;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.channel.GuestChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Gives storage code access to the guests that use its disks. Thread-safe. */
@@ -33,7 +35,12 @@ public interface GuestAccess {
         return Optional.empty();
     }
 
-    /** Returns a volume as a disk of an instance, if its workload is running. */
+    /** Returns the instances of an environment on this node that have an open channel. */
+default Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
+return Map.of();
+}
+
+/** Returns a volume as a disk of an instance, if its workload is running. */
     default Optional<AttachedDisk> attachedDisk(String instanceId, String volumeId) {
         return Optional.empty();
     }

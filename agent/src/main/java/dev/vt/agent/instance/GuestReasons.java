@@ -1,5 +1,6 @@
 package dev.vt.agent.instance;
 
+import dev.vt.agent.boot.VolumeSharing;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -25,6 +26,6 @@ final class GuestReasons {
     }
 
     static String detail(String given) {
-        return DETAIL.matcher(given).matches() ? given : "invalid";
+        return DETAIL.matcher(given).matches() && !given.equals(VolumeSharing.WAITING) ? given : "invalid";
     }
 }

@@ -66,7 +66,7 @@ record InstanceRecord(
                 spec.groupSpecHash(),
                 spec.deployId(),
                 spec.network().address(),
-                !spec.mounts().isEmpty(),
+                !spec.mounts().isEmpty() || spec.process().sharesVolumes(),
                 status.status(),
                 status.reason(),
                 status.bootId(),

@@ -1,6 +1,7 @@
 package dev.vt.agent.instance;
 
 import dev.vt.agent.boot.BootResources;
+import dev.vt.agent.boot.VolumeSharing;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmState;
@@ -45,6 +46,7 @@ final class InstanceResources {
             host.volumes().release(instanceId); // not earlier: a live VM could still write
         }
         host.network().detach(instanceId);
+        VolumeSharing.ended(host, workload);
         host.scratch().delete(instanceId);
         host.memory().release(instanceId);
     }

@@ -23,6 +23,7 @@ import dev.vt.runtime.channel.GuestMetrics;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -492,7 +493,19 @@ public final class Instances {
                         mount.readOnly()));
     }
 
-    /** See {@link VmDriver#hostVolumes}. */
+    /** See {@link GuestAccess#guestsOf}. */
+public Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
+Map<WorkloadSpec, GuestChannel> guests = new HashMap<>();
+for (Running running : actors.values()) {
+WorkloadSpec spec = running.actor().record().desired().workload();
+if (spec != null && spec.envId().equals(envId)) {
+running.actor().channel().ifPresent(channel -> guests.put(spec, channel));
+}
+}
+return guests;
+}
+
+/** See {@link VmDriver#hostVolumes}. */
     public Optional<HostVolumes> hostVolumes(String instanceId) {
         return node.host().driver(instanceId, null).hostVolumes();
     }

@@ -58,6 +58,7 @@ import dev.vt.agent.volume.VolumeUploads;
 import dev.vt.agent.volume.Volumes;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.MissingAddress;
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.proto.Heartbeat;
 import dev.vt.api.proto.Holdings;
 import dev.vt.api.proto.NodeHello;
@@ -87,6 +88,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -490,7 +492,12 @@ public final class Agent implements AutoCloseable {
         }
 
         @Override
-        public Optional<AttachedDisk> attachedDisk(String instanceId, String volumeId) {
+        public Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
+return instances.guestsOf(envId);
+}
+
+@Override
+public Optional<AttachedDisk> attachedDisk(String instanceId, String volumeId) {
             return instances.attachedDisk(instanceId, volumeId);
         }
 

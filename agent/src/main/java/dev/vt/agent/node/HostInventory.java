@@ -9,6 +9,7 @@ import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.SleepStatus;
 import dev.vt.api.node.VmBackupJob;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.runtime.DriverFacts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,6 +66,8 @@ final class HostInventory {
                                         WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY,
                                         VmBackupJob.CAPABILITY,
                                         DataDisk.CAPABILITY,
+SharedVolumes.BINDS_CAPABILITY,
+SharedVolumes.CLIENT_CAPABILITY,
                                         GuestSetup.CAPABILITY,
                                         PlannedVm.SNAPSHOT_MIGRATION,
                                         SleepStatus.CAPABILITY))

@@ -10,6 +10,7 @@ import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.VolumeJob;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.HostVolumes;
+import dev.vt.runtime.channel.GuestChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -157,7 +158,12 @@ public final class Volumes implements BootResources.Volumes {
     }
 
     @Override
-    public void started(String instanceId) {
+    public Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
+return node.guests().guestsOf(envId);
+}
+
+@Override
+public void started(String instanceId) {
         notifyHeldVolumes(instanceId, Status.IN_USE);
     }
 

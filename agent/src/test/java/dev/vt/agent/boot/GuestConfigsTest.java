@@ -28,7 +28,7 @@ class GuestConfigsTest {
                 Workloads.of("inst_AB").argv(new String[0]).spec(),
                 root("app", List.of("/bin/a"), List.of("b")),
                 DISK,
-                7);
+                7, null);
         assertThat(config.process().argv()).containsExactly("/bin/a", "b");
         assertThat(config.process().workdir()).isEqualTo("/srv");
         assertThat(config.process().uid()).isEqualTo(1000);
@@ -51,7 +51,7 @@ class GuestConfigsTest {
     void theWorkloadWinsOverTheImage() {
         WorkloadSpec spec =
                 Workloads.of("inst_1").argv("/bin/x").secrets("secver_1").spec();
-        GuestConfig config = GuestConfigs.of(spec, root(null, List.of("/bin/a"), List.of()), DISK, 10);
+        GuestConfig config = GuestConfigs.of(spec, root(null, List.of("/bin/a"), List.of()), DISK, 10, null);
         assertThat(config.process().argv()).containsExactly("/bin/x");
         assertThat(config.process().uid()).isZero();
         assertThat(config.secrets()).isTrue();
@@ -79,7 +79,7 @@ class GuestConfigsTest {
                         new WorkloadSpec.Startup(120, 8080, true),
                         8080)
                 .workload();
-        return GuestConfigs.of(Objects.requireNonNull(spec), root(null, List.of("/entry"), List.of("cmd")), DISK, 10)
+        return GuestConfigs.of(Objects.requireNonNull(spec), root(null, List.of("/entry"), List.of("cmd")), DISK, 10, null)
                 .process();
     }
 
@@ -126,7 +126,7 @@ class GuestConfigsTest {
     @Test
     void unusedFeaturesAddNoKeyToTheConfig() {
         WorkloadSpec spec = Workloads.of("inst_1").secrets("secver_1").spec();
-        assertThat(Json.toTree(GuestConfigs.of(spec, root(null, List.of(), List.of()), DISK, 10))
+        assertThat(Json.toTree(GuestConfigs.of(spec, root(null, List.of(), List.of()), DISK, 10, null))
                         .fieldNames())
                 .toIterable()
                 .containsExactlyInAnyOrder(
@@ -146,9 +146,9 @@ class GuestConfigsTest {
     @Test
     void anUnknownUserAndAnEmptyCommandAreRefused() {
         WorkloadSpec spec = Workloads.of("inst_1").argv(new String[0]).spec();
-        assertThatThrownBy(() -> GuestConfigs.of(spec, root("nobody-here", List.of("/bin/a"), List.of()), DISK, 10))
+        assertThatThrownBy(() -> GuestConfigs.of(spec, root("nobody-here", List.of("/bin/a"), List.of()), DISK, 10, null))
                 .hasMessage("driver_start_failed/user_unresolved");
-        assertThatThrownBy(() -> GuestConfigs.of(spec, root("app", List.of(), List.of()), DISK, 10))
+        assertThatThrownBy(() -> GuestConfigs.of(spec, root("app", List.of(), List.of()), DISK, 10, null))
                 .hasMessage("driver_start_failed/config_invalid");
     }
 
@@ -158,7 +158,7 @@ class GuestConfigsTest {
         WorkloadSpec spec =
                 Objects.requireNonNull(Workloads.of("vm_1").vm("db", 1).spec());
         GuestConfig config =
-                GuestConfigs.of(spec, root(null, List.of("/bin/a"), List.of()), GuestConfig.Scratch.KEPT, 10);
+                GuestConfigs.of(spec, root(null, List.of("/bin/a"), List.of()), GuestConfig.Scratch.KEPT, 10, null);
         assertThat(config.hostname()).isEqualTo("db");
         assertThat(config.scratch()).isEqualTo(GuestConfig.Scratch.KEPT);
         assertThat(config.scratchBytes()).isEqualTo(spec.resources().scratchBytes());

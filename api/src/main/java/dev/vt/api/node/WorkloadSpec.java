@@ -52,6 +52,9 @@ public record WorkloadSpec(
     /** Adds {@code secrets.substitute}. */
     public static final String V4 = "v4";
 
+    /** Adds {@code process.binds} and the server of shared volumes. */
+    public static final String V5 = "v5";
+
     /** Documents of older servers have no mounts. */
     @SuppressWarnings("NullAway")
     public WorkloadSpec {
@@ -187,13 +190,26 @@ public record WorkloadSpec(
             @Nullable List<String> args,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<File> files) {
+            List<File> files,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<Bind> binds) {
         public Process {
+            binds = List.copyOf(binds);
             files = List.copyOf(files);
             argv = List.copyOf(argv);
             vars = Map.copyOf(vars);
             prestart = List.copyOf(prestart);
             args = args == null ? null : List.copyOf(args);
+        }
+
+        /** Without bind mounts. */
+        public Process(List<String> argv, @Nullable String workdir, Map<String, String> vars, @Nullable String user, List<Prestart> prestart, @Nullable List<String> args, List<File> files) {
+            this(argv, workdir, vars, user, prestart, args, files, List.of());
+        }
+
+        public boolean sharesVolumes() {
+            return binds.stream().anyMatch(Bind::shared);
         }
 
         /** Without files. */
@@ -418,6 +434,15 @@ public record WorkloadSpec(
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Mount(String volumeId, String path, boolean readOnly, String fsUuid) {}
+
+    /**
+     * A bind mount of a volume or of a part of it. They are sorted by path.
+     *
+     * @param volumePath the path of a {@link Mount} of this instance or, if it is shared, of the environment's server
+     * @param subpath empty for the whole volume
+     */
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Bind(String volumePath, String subpath, String path, boolean readOnly, boolean file, boolean shared) {}
 
     /**
      * How an instance is stopped and restarted.

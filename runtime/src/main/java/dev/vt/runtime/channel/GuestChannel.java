@@ -3,7 +3,9 @@ package dev.vt.runtime.channel;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.GuestAgent;
 import dev.vt.runtime.SavedGuest;
+import dev.vt.runtime.VolumeBinds;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -117,6 +119,14 @@ public interface GuestChannel extends AutoCloseable {
 
     /** Ends a {@link #freeze}, including one that is still pending. */
     void thaw(String fsUuid);
+
+    /** Asks the server of shared volumes to admit one boot of a client. Returns false if it does not serve them now. */
+    default boolean share(String address, String bootId, List<VolumeBinds.Share> shares, Duration timeout) throws InterruptedException {
+        return false;
+    }
+
+    /** Reports to the server of shared volumes or to a client that its peer at this address no longer runs. */
+    default void endShare(String address) {}
 
     /**
      * Asks init to grow a volume's mounted file system, after its device was extended. Idempotent.

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.vt.runtime.VolumeBinds;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     ignores this
  * @param files at most 32, written after the volumes are mounted; an older init rejects this
  * @param substituteSecrets the names for which init replaces {@code ${secret:NAME}} in commands, variables and files; an older init rejects this
+ * @param binds with shares, the disk after the volumes holds the NFS modules; an older init rejects this
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -65,7 +67,9 @@ public record GuestConfig(
         List<File> files,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> substituteSecrets) {
+        List<String> substituteSecrets,
+
+        @Nullable VolumeBinds binds) {
     public static final int VERSION = 1;
 
     public GuestConfig {
@@ -107,7 +111,8 @@ public record GuestConfig(
                 null,
                 null,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** A file that belongs to the user of the workload. Missing directories are created. */

@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.SavedGuest;
+import dev.vt.runtime.VolumeBinds;
 import java.io.ByteArrayOutputStream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -229,6 +231,18 @@ final class HostChannel implements GuestChannel {
     @Override
     public void thaw(String fsUuid) {
         link.messages().post(Json.object().put("type", "fs_thaw").put("volume", fsUuid));
+    }
+
+    @Override
+    public boolean share(String address, String bootId, List<VolumeBinds.Share> shares, Duration timeout) throws InterruptedException {
+        ObjectNode document = Json.object().put("type", "share").put("address", address).put("boot_id", bootId);
+        document.set("shares", Json.toTree(shares));
+        return link.messages().request(document, timeout).path("ok").asBoolean();
+    }
+
+    @Override
+    public void endShare(String address) {
+        link.messages().post(Json.object().put("type", "share_end").put("address", address));
     }
 
     @Override

@@ -153,6 +153,7 @@ public final class ContainerDriver implements VmDriver {
                         Kind.UNSUPPORTED, "device", "the kernel bundle is too old for volumes in containers", null);
             }
         }
+        List<String> bindArguments = volumes.bindArguments(spec);
         int firstUid = uids.take(spec.id())
                 .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "api", "no free uid range", null));
         SavedVm saved = new SavedVm(spec, firstUid);
@@ -164,7 +165,7 @@ public final class ContainerDriver implements VmDriver {
         String cgroup = "/" + config.cgroupParent() + "/" + spec.id();
         Files.write(run.resolve("config.json"), Json.bytes(OciBundle.config(spec, saved.uid(), cgroup, host)));
 
-        Process launcher = new ProcessBuilder(LaunchCommand.of(spec, run, saved.uid(), of, runtime))
+        Process launcher = new ProcessBuilder(LaunchCommand.of(spec, run, saved.uid(), of, runtime, bindArguments))
                 .redirectErrorStream(true)
                 .redirectOutput(run.resolve("console").toFile())
                 .start();

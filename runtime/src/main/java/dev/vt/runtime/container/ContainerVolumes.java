@@ -7,6 +7,7 @@ import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmFiles;
 import dev.vt.runtime.VmSpec;
+import dev.vt.runtime.VolumeBinds;
 import dev.vt.runtime.host.DiskCopy;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.HostCommand.CommandException;
@@ -64,6 +65,29 @@ final class ContainerVolumes implements HostVolumes {
                 String mode = disk.readOnly() ? "ro" : "rw";
                 argv.addAll(List.of("--volume", disk.path().toString(), mount.fsUuid(), mode, mount.path()));
             }
+        }
+        return argv;
+    }
+
+    /** Returns the launcher's arguments for the shares and bind mounts. */
+    List<String> bindArguments(VmSpec spec) {
+        VolumeBinds binds = spec.binds();
+        if (binds == null) {
+            return List.of();
+        }
+        List<String> argv = new ArrayList<>();
+        for (VolumeBinds.Share share : binds.shares()) {
+            Path device = specs.apply(binds.serverId()).stream()
+                    .flatMap(server -> server.disks().stream())
+                    .filter(disk -> disk.hostMount() instanceof VmSpec.HostMount mount && mount.path().equals(share.path()))
+                    .map(VmSpec.Disk::path)
+                    .findFirst()
+                    .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "mount_failed", "no container holds the shared volume", null));
+            String loop = requireLoopDevice(binds.serverId(), device);
+            argv.addAll(List.of("--share", loop, device.toString(), share.readOnly() ? "ro" : "rw", share.path()));
+        }
+        for (VolumeBinds.Mount mount : binds.mounts()) {
+            argv.addAll(List.of("--bind", mount.source(), mount.file() ? "file" : "dir", mount.readOnly() ? "ro" : "rw", mount.path()));
         }
         return argv;
     }

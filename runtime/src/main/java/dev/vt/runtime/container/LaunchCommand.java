@@ -34,7 +34,7 @@ final class LaunchCommand {
     }
 
     /** @param directory the container's run directory */
-    static List<String> of(VmSpec spec, Path directory, int firstUid, ContainerPrograms programs, OciRuntime runtime) {
+    static List<String> of(VmSpec spec, Path directory, int firstUid, ContainerPrograms programs, OciRuntime runtime, List<String> bindArguments) {
         List<String> argv = new ArrayList<>(List.of(
                 programs.launcher().toString(),
                 "--dir",
@@ -53,6 +53,7 @@ final class LaunchCommand {
             argv.addAll(List.of("--scratch", spec.disks().get(1).path().toString()));
         }
         argv.addAll(ContainerVolumes.arguments(spec));
+        argv.addAll(bindArguments);
         spec.nics().forEach(nic -> argv.addAll(List.of("--nic", nic.tap())));
         argv.add("--");
         argv.addAll(runtime.createCommand(spec.id()));

@@ -136,7 +136,7 @@ final class OciBundle {
         // Executable, as in a VM: it holds the manifest's scripts that contain a secret.
         mount(mounts, "/run/secrets", "tmpfs", "nosuid", "nodev", "mode=0755", "size=2m");
         bindReadOnly(mounts, INIT, "init");
-        if (!ContainerVolumes.of(spec).isEmpty()) {
+        if (!ContainerVolumes.of(spec).isEmpty() || spec.binds() != null) {
             // The launcher has mounted the volumes already. Init fills a new one with the files that it covers.
             bindReadOnly(mounts, "/run/vt/image", "image");
         }

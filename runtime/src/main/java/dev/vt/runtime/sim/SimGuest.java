@@ -259,7 +259,7 @@ final class SimGuest {
                         .put("id", document.path("id").asLong())
                         .put("ok", true)
                         .put("detail", execs.isEmpty() ? "idle" : "session"));
-            case "hold", "fs_grow", "listener" -> acknowledge(document);
+            case "hold", "fs_grow", "listener", "share" -> acknowledge(document);
             case "fs_freeze" -> {
                 if (script.freezes()) {
                     acknowledge(document);

@@ -1,5 +1,6 @@
 package dev.vt.scheduler.placement;
 
+import dev.vt.scheduler.view.GroupKey;
 import dev.vt.scheduler.view.GroupSpec;
 import dev.vt.scheduler.view.LabelTerm;
 import dev.vt.scheduler.view.NodeHealth;
@@ -10,6 +11,7 @@ import dev.vt.scheduler.view.Reasons;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.SchedulerConfig;
 import dev.vt.scheduler.view.Snapshot;
+import dev.vt.scheduler.view.VolumeServer;
 import dev.vt.scheduler.view.VolumeView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,9 +53,9 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
         }
 
         /** @param leavingId an instance whose hold on volumes does not count; empty: none */
-        Candidates of(GroupSpec spec, String leavingId) {
-            if (spec.inPlace() || spec.placement().vm() != null) {
-                return filter(spec, leavingId);
+        Candidates of(GroupKey group, GroupSpec spec, String leavingId) {
+            if (spec.inPlace() || spec.sharesVolumes() || spec.placement().vm() != null) {
+                return filter(group, spec, leavingId);
             }
             Signature signature = new Signature(
                     spec.driver(),
@@ -64,23 +66,23 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                     spec.placement().regions());
             Candidates candidates = known.get(signature);
             if (candidates == null) {
-                candidates = filter(spec, leavingId);
+                candidates = filter(group, spec, leavingId);
                 known.put(signature, candidates);
             }
             return candidates;
         }
 
         /** Like {@link #of}, and adds a verdict on each node that is not a candidate. */
-        Candidates traced(GroupSpec spec, String leavingId, List<Explanation.Verdict> verdicts) {
+        Candidates traced(GroupKey group, GroupSpec spec, String leavingId, List<Explanation.Verdict> verdicts) {
             rejected = verdicts;
             try {
-                return filter(spec, leavingId);
+                return filter(group, spec, leavingId);
             } finally {
                 rejected = null;
             }
         }
 
-        private Candidates filter(GroupSpec spec, String leavingId) {
+        private Candidates filter(GroupKey group, GroupSpec spec, String leavingId) {
             List<Integer> left =
                     IntStream.range(0, snapshot.nodes().size()).boxed().toList();
             PlacementRules.Standalone vm = spec.placement().vm();
@@ -93,7 +95,7 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                         node -> "the VM must be placed on "
                                 + snapshot.node(only).map(NodeView::name).orElse(only));
             }
-            Set<String> regions = spec.placement().regions();
+            Set<String> regions = spec.sharesVolumes() ? Set.of() : spec.placement().regions();
             if (!regions.isEmpty()) {
                 left = keep(
                         left,
@@ -178,7 +180,17 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                     }
                 }
             }
-            if (vm != null) {
+            if (spec.sharesVolumes()) {
+VolumeServer server = VolumeServer.of(snapshot, group.envId()).filter(VolumeServer::ready).orElse(null);
+if (server == null) {
+return blocked(Reasons.VOLUME_NOT_READY, VolumeServer.WAITING);
+}
+left = keep(left, node -> node.id().equals(server.nodeId()), Reasons.VOLUME_LOCALITY_NO_NODE, node -> "the shared volumes are on " + server.nodeId());
+if (left.isEmpty()) {
+return spec.inPlace() ? blocked(Reasons.VOLUME_CONSTRAINTS_INVALID, "the private and the shared volumes are on different nodes") : homeBlocked(server.nodeId());
+}
+}
+if (vm != null) {
                 left = keepUnless(left, vm, Reasons.NETWORK_UNAVAILABLE);
                 if (left.isEmpty()) {
                     return blocked(

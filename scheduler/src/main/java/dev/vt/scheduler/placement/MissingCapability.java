@@ -18,7 +18,8 @@ record MissingCapability(String ability, String fix) {
             case "vm_backups" -> new MissingCapability("back up and restore VMs", "upgrade vt");
             case "sleep" -> new MissingCapability("run processes with sleep_after", "upgrade vt");
             case "secret_substitution" -> new MissingCapability("run processes with substitute_secrets", "upgrade vt");
-            case "tasks" -> new MissingCapability("run tasks", "upgrade vt");
+            case "volume_binds", "shared_volumes" -> new MissingCapability("mount shared volumes or parts of volumes", "upgrade vt");
+case "tasks" -> new MissingCapability("run tasks", "upgrade vt");
             default -> new MissingCapability("provide " + capability, "enable a driver with that capability");
         };
     }

@@ -1,5 +1,6 @@
 package dev.vt.scheduler.view;
 
+import dev.vt.kernel.SharedVolumes;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,12 @@ public record GroupSpec(
         return !volumeIds.isEmpty();
     }
 
-    /** Whether its instances share the sleep pool of their node. */
+    /** Whether its instances mount shared volumes, and so must run beside their server. */
+public boolean sharesVolumes() {
+return capabilities.contains(SharedVolumes.CLIENT_CAPABILITY);
+}
+
+/** Whether its instances share the sleep pool of their node. */
     public boolean sleeps() {
         return capabilities.contains(SLEEP);
     }

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
+import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.SharedVolumes;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -53,4 +55,9 @@ public record DesiredRelease(String processType, @Nullable String releaseId, Str
                 row.getString("deploy_id"),
                 row.getString("effective_hash"));
     }
+
+/** Whether this event shows that its deploy is applied. The server of shared volumes starts before a release command. */
+public static boolean appliesDeploy(StoredEvent event) {
+return !event.payload().path("process_type").asText().equals(SharedVolumes.SERVER);
+}
 }

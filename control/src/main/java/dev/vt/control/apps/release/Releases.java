@@ -38,6 +38,8 @@ public final class Releases {
     /** A server below this level would start a process with the reference in place of the secret. */
     private static final int SUBSTITUTION_LEVEL = 6;
 
+    private static final int BIND_MOUNTS_LEVEL = 6;
+
     private final StateReader state;
 
     public Releases(StateReader state) {
@@ -200,6 +202,9 @@ public final class Releases {
     }
 
     private void requireSupported(Manifest manifest) {
+if (manifest.usesBindMounts() && new Clusters(state).require().featureLevel() < BIND_MOUNTS_LEVEL) {
+throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "shared volumes, subpaths and nested mounts require feature level " + BIND_MOUNTS_LEVEL + ", which not all servers support yet").withHint("run the same version on every server: vt cluster servers"));
+}
         if (manifest.substitutesSecrets() && new Clusters(state).require().featureLevel() < SUBSTITUTION_LEVEL) {
             throw new ProblemException(Problem.of(
                             ErrorCode.NOT_SUPPORTED,

@@ -4,7 +4,9 @@ import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.NearestName;
 import dev.vt.kernel.Problem;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.ProcessSpec.Scaling;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -82,12 +84,16 @@ final class ScaleDecider {
                     .withHint("vt deploy"));
         }
         List<String> processes = wanted.isEmpty()
-                ? List.copyOf(facts.limits().keySet())
-                : wanted.stream().distinct().sorted().toList();
+                ? restartedByDefault(facts.limits().keySet()) : wanted.stream().distinct().sorted().toList();
         return Decision.accept(new ScaleEvent.RestartRequested(processes, facts.restartId()));
     }
 
-    private static Problem unknown(String process, Facts facts) {
+    /** A restart of the server of shared volumes would stop all of its clients at the same time. */
+static List<String> restartedByDefault(Collection<String> processes) {
+return processes.stream().filter(name -> processes.size() == 1 || !name.equals(SharedVolumes.SERVER)).toList();
+}
+
+private static Problem unknown(String process, Facts facts) {
         String near = NearestName.of(process, facts.limits().keySet())
                 .map(name -> "; did you mean " + name + "?")
                 .orElse("");

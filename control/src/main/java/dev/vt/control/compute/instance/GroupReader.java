@@ -7,6 +7,7 @@ import dev.vt.control.compute.workload.EffectiveProcess;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.RegionCounts;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.ProcessSpec;
 import dev.vt.scheduler.view.BlockedView;
 import dev.vt.scheduler.view.DesiredState;
@@ -195,10 +196,16 @@ public final class GroupReader {
 
     /** Adds the capabilities that both the instances and the tasks of a process need. */
     public static List<String> capabilities(ProcessSpec process, List<String> others) {
-        return process.substituteSecrets()
-                ? Stream.concat(others.stream(), Stream.of(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY))
-                        .toList()
-                : others;
+        List<String> all = new ArrayList<>(others);
+if (process.substituteSecrets()) {
+all.add(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY);
+}
+if (process.sharesVolumes()) {
+all.add(SharedVolumes.CLIENT_CAPABILITY);
+} else if (process.servesVolumes() || !process.binds().isEmpty()) {
+all.add(SharedVolumes.BINDS_CAPABILITY);
+}
+return all;
     }
 
     public static List<String> architectures(EffectiveProcess.Found found) {

@@ -5,6 +5,7 @@ import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
 import dev.vt.control.compute.instance.ScheduledProcesses;
+import dev.vt.control.compute.workload.TaskWorkloads;
 import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
@@ -21,6 +22,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.ProcessSpec;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -122,13 +124,13 @@ final class TaskHandlers {
                                 .withHint("add --reason"));
                     }
                     String id = draft.newId("task");
-                    String process = runs.create(draft, id, env, request);
+                    ProcessSpec process = runs.create(draft, id, env, request);
                     Audit.allowed(draft, call, "task.run", id);
                     draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
                             .id("env", env.id())
                             .id("task", id)
                             .resource(id)
-                            .change(Change.create("task", id, process))
+                            .change(new Change("create", "task", id, process.name(), TaskWorkloads.missingVolumes(process).map(missing -> "created, but " + missing).orElse("created"), false))
                             .started("task", id);
                 },
                 this::json);

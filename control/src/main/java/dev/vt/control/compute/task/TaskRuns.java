@@ -12,12 +12,14 @@ import dev.vt.control.framework.resource.Draft;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.ProcessSpec;
 import dev.vt.manifest.secrets.SecretBundle;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Validates and creates the tasks that users start. Thread-safe. */
@@ -84,8 +86,8 @@ final class TaskRuns {
                 .done();
     }
 
-    /** Adds the task to the draft and returns its process type. */
-    String create(Draft draft, String id, Env env, Request request) {
+    /** Adds the task to the draft and returns its process. */
+ProcessSpec create(Draft draft, String id, Env env, Request request) {
         DesiredProcess process = process(env, request.processType());
         String name = process.desired().processType();
         boolean ownCommand = request.argv().isEmpty();
@@ -111,12 +113,13 @@ final class TaskRuns {
         } catch (MasterKeyUnavailableException e) {
             throw new ProblemException(Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "the master key is not available"));
         }
-        return name;
-    }
+        return process.spec();
+}
 
     /** Without a name: {@code web}, or else the first process, as for a release command. */
     private DesiredProcess process(Env env, @Nullable String name) {
-        SortedMap<String, DesiredProcess> all = desired.processes(env);
+        SortedMap<String, DesiredProcess> all = new TreeMap<>(desired.processes(env));
+all.values().removeIf(each -> each.spec().servesVolumes());
         if (all.isEmpty()) {
             throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, "no release is deployed to " + env.name())
                     .withHint("vt deploy --env " + env.name()));

@@ -22,6 +22,7 @@ public record RunSettings(
         ProcessSpec process,
         @Nullable Integer port) {
     public RunSettings {
+imageDigest = process.servesVolumes() ? "" : imageDigest;
         port = process.vars().containsKey("PORT") ? null : port;
     }
 
@@ -65,14 +66,17 @@ public record RunSettings(
         }
         // The scheduler applies these rules only to new instances. A process with a volume cannot follow them to
         // another node.
-        if (process.mounts().isEmpty()) {
+        if (process.mounts().isEmpty() && !process.sharesVolumes()) {
             document.putObject("placement")
                     .put("policy", process.placement().policy())
                     .set(
                             "require",
                             Json.toTree(new TreeSet<>(process.placement().require())));
         }
-        if (runsOncePerRelease()) {
+        if (!process.binds().isEmpty()) {
+document.set("binds", Json.toTree(process.binds()));
+}
+if (runsOncePerRelease()) {
             document.put("release_id", releaseId);
         }
         return document;

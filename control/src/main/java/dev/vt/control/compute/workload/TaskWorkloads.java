@@ -3,6 +3,7 @@ package dev.vt.control.compute.workload;
 import dev.vt.api.node.RunOnce;
 import dev.vt.manifest.ProcessSpec;
 import java.util.List;
+import java.util.Optional;
 
 /** Derives what a task's instance runs from the process that the task borrows its settings from. Pure. */
 public final class TaskWorkloads {
@@ -52,4 +53,9 @@ public final class TaskWorkloads {
         return new EffectiveProcess.Found(
                 task, found.imageRef(), found.imageDigest(), found.platforms(), found.manifestHash());
     }
+
+/** Completes a sentence about a task of this process, if the process has private volumes. */
+public static Optional<String> missingVolumes(ProcessSpec process) {
+return Optional.of(process.privatePaths()).filter(paths -> !paths.isEmpty()).map(paths -> "does not mount the private volume at " + String.join(", ", paths) + ", so what it writes there is lost; to mount it, set shared = true on the volume");
+}
 }

@@ -6,6 +6,7 @@ import dev.vt.control.apps.release.ReleaseImage.PlatformDigest;
 import dev.vt.images.ImageReference;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.ProcessSpec;
 import java.util.List;
 import java.util.Objects;
@@ -87,7 +88,7 @@ public final class WorkloadSpecs {
                         process.args(),
                         process.files().stream()
                                 .map(file -> new WorkloadSpec.File(file.path(), file.content(), file.executable()))
-                                .toList()),
+                                .toList(), process.binds().stream().map(bind -> new WorkloadSpec.Bind(SharedVolumes.ROOT + bind.volume(), bind.subpath(), bind.path(), bind.readOnly(), bind.file(), bind.shared())).toList()),
                 resources(process.resources()),
                 new WorkloadSpec.Network(
                         instance.overlayIpv6(),
@@ -99,8 +100,7 @@ public final class WorkloadSpecs {
                                 .map(port -> new WorkloadSpec.Port(port.name(), port.internal(), port.protocol()))
                                 .toList()),
                 health(process.health()),
-                instance.secretsVersionId() == null
-                                && !process.secretsRequired()
+                (instance.secretsVersionId() == null || process.servesVolumes()) && !process.secretsRequired()
                                 && process.secretReferences().isEmpty()
                         ? null
                         : new WorkloadSpec.Secrets(
@@ -127,6 +127,9 @@ public final class WorkloadSpecs {
     }
 
     private static String version(ProcessSpec process) {
+if (process.servesVolumes() || !process.binds().isEmpty()) {
+return WorkloadSpec.V5;
+}
         if (!process.secretReferences().isEmpty()) {
             return WorkloadSpec.V4;
         }

@@ -17,6 +17,7 @@ import dev.vt.control.storage.volume.VolumeAction;
 import dev.vt.control.storage.volume.VolumePlanner;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.EffectiveManifest.RouteSpec;
 import dev.vt.manifest.Manifest;
@@ -130,6 +131,9 @@ final class DeployPlanner {
                     .forEach(removes::add);
         } else {
             sets.retainAll(only);
+if (sets.stream().anyMatch(name -> spec(name).sharesVolumes())) {
+sets.add(SharedVolumes.SERVER);
+}
         }
         release(sets);
         ReleaseCommands.change(target, present, rollback).ifPresent(changes::add);
@@ -372,7 +376,7 @@ final class DeployPlanner {
 
     private String strategy(NavigableSet<String> sets) {
         Set<String> strategies =
-                sets.stream().map(name -> spec(name).strategy()).collect(Collectors.toSet());
+                sets.stream().map(this::spec).filter(spec -> !spec.servesVolumes()).map(ProcessSpec::strategy).collect(Collectors.toSet());
         return strategies.size() == 1 ? strategies.iterator().next() : "mixed";
     }
 

@@ -23,6 +23,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
@@ -191,7 +192,8 @@ final class DeployWriter {
                 .anyMatch(action -> action instanceof VolumeAction.Create created && created.backupEnabled());
         return plan.withWarnings(regions.warnings(env.id(), running))
                 .withWarnings(expectsBackups ? volumes.backupWarning().stream().toList() : List.of())
-                .withWarnings(deploys.renameWarnings(env, manifest));
+                .withWarnings(ReleaseCommands.warnings(effective, plan))
+.withWarnings(deploys.renameWarnings(env, manifest));
     }
 
     DeployHistory history(Env env) {
@@ -225,7 +227,10 @@ final class DeployWriter {
     }
 
     private static void checkProcesses(EffectiveManifest effective, Set<String> only) {
-        Set<String> unknown = new TreeSet<>(only);
+        if (only.equals(Set.of(SharedVolumes.SERVER))) {
+throw new ProblemException(Problem.of(ErrorCode.INVALID_ARGUMENT, SharedVolumes.SERVER + " is deployed with the processes that mount its volumes"));
+}
+Set<String> unknown = new TreeSet<>(only);
         unknown.removeAll(effective.processes().keySet());
         if (!unknown.isEmpty()) {
             throw new ProblemException(Problem.of(
@@ -329,6 +334,7 @@ final class DeployWriter {
         } else {
             // Dry-run the plan first, so that a deploy that would be refused does not run a migration.
             draft.rehearse(trial -> apply(trial, env, release, plan, id));
+startVolumeServer(draft, env, release, plan, id);
             ReleaseCommand command =
                     desired.effective(env, release, plan.effectiveHash()).releaseCommand();
             tasks.createRelease(draft, gate.taskId(), env, release.id(), id, Objects.requireNonNull(command));
@@ -357,7 +363,17 @@ final class DeployWriter {
         apply(draft, env, release, plan, deploy.id());
     }
 
-    private void apply(Draft draft, Env env, Release release, DeployPlan plan, String id) {
+    /** A release command needs its shared volumes before the rest of the deploy is applied. */
+private void startVolumeServer(Draft draft, Env env, Release release, DeployPlan plan, String id) {
+EffectiveManifest effective = desired.effective(env, release, plan.effectiveHash());
+List<VolumeAction> actions = ReleaseCommands.preparations(effective, plan);
+if (!actions.isEmpty()) {
+draft.append(new DesiredRelease(SharedVolumes.SERVER, release.id(), id, plan.effectiveHash()).event(env.key(), env.owner(), plan.selective()));
+volumes.apply(draft, env, actions, new Volumes.Deployed(effective, release.images(), replicas(env, effective, plan), id));
+}
+}
+
+private void apply(Draft draft, Env env, Release release, DeployPlan plan, String id) {
         plan.sets()
                 .forEach(process -> draft.append(new DesiredRelease(process, release.id(), id, plan.effectiveHash())
                         .event(env.key(), env.owner(), plan.selective())));

@@ -4,6 +4,7 @@ import dev.vt.control.apps.env.Env;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.storage.volume.HomeNodePlanner.Choice;
 import dev.vt.control.storage.volume.HomeNodePlanner.Wanted;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.ProcessSpec;
 import dev.vt.scheduler.view.LabelTerm;
 import java.util.ArrayList;
@@ -77,11 +78,11 @@ final class DeployedVolumes {
             if (action instanceof VolumeAction.Create create) {
                 sizes.merge(key(create), create.sizeBytes(), Long::sum);
             } else if (action instanceof VolumeAction.Attach attach && attach.volume() != null) {
-                given.put(attach.processType(), attach.volume().definition().homeNodeId());
+                given.put(colocated(attach.processType()), attach.volume().definition().homeNodeId());
             }
         }
         sizes.forEach((process, size) -> {
-            String home = neighbours.getOrDefault(process, List.of()).stream()
+String home = neighbours.entrySet().stream().filter(each -> colocated(each.getKey()).equals(process)).flatMap(each -> each.getValue().stream())
                     .map(AttachmentDecider.Neighbour::homeNodeId)
                     .findFirst()
                     .orElse(given.get(process));
@@ -95,17 +96,28 @@ final class DeployedVolumes {
     }
 
     /** Unmounted volumes are grouped under the empty string, which is never a process type. */
-    private static String key(VolumeAction.Create create) {
-        return Objects.requireNonNullElse(create.processType(), "");
-    }
+    private String key(VolumeAction.Create create) {
+        return colocated(Objects.requireNonNullElse(create.processType(), ""));
+}
+
+/** The private volumes of a process with shared ones are placed with those of their server. */
+private String colocated(String process) {
+return deployed.manifest().process(process).filter(ProcessSpec::sharesVolumes).isPresent() ? SharedVolumes.SERVER : process;
+}
+
+/** Returns the memory that the node of a process's volumes needs. */
+private long memoryBytes(ProcessSpec process) {
+return process.resources().memoryBytes() + deployed.manifest().processes().values().stream()
+.filter(other -> process.servesVolumes() && other.sharesVolumes() && other.schedule() == null)
+.mapToLong(other -> other.resources().memoryBytes() * deployed.replicas().getOrDefault(other.name(), 1)).sum();
+}
 
     private Wanted wanted(ProcessSpec process, long size, @Nullable String home) {
         return new Wanted(
                         size,
                         home,
                         deployed.images().of(process.name()).image().architectures(),
-                        process.resources().memoryBytes(),
-                        process.placement().require().stream()
+                        home == null ? memoryBytes(process) : process.resources().memoryBytes(), process.placement().require().stream()
                                 .map(LabelTerm::parse)
                                 .toList())
                 .within(regions == null ? volumes.regions().of(env.id(), process) : regions);

@@ -50,7 +50,7 @@ public final class VolumeFeature implements Feature {
         AttachmentChanges changes = new AttachmentChanges(volumes, instances, handlers::facts);
         this.attachments = new AttachmentHandlers(mutations, state, envs, volumes, changes);
         this.preparation = new PreparationHandler(mutations, envs, releases, desired, volumes);
-        this.replacement = new VolumeReplacement(volumes, envs, changes, handlers::wanted);
+        this.replacement = new VolumeReplacement(volumes, envs, changes, handlers::wanted, handlers::colocated);
 
         this.hold = new HoldReconciler(volumes, state, system, config, clock);
         this.overview = List.of(OverviewSource.problems("volumes", Access.org("volumes:read"), volumes::problems));

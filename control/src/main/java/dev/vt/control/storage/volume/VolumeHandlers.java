@@ -27,6 +27,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.RegionName;
+import dev.vt.manifest.ProcessSpec;
 import dev.vt.manifest.Sizes;
 import dev.vt.scheduler.view.LabelTerm;
 import java.util.List;
@@ -209,14 +210,21 @@ final class VolumeHandlers {
                     .inPool(body.pool())
                     .within(body.region() == null ? volumes.regions().byDefault() : Set.of(body.region()));
         }
-        String home = volumes.neighbours(volumes.attachments(env.get().id()), processType).stream()
+        String home = colocated(env.get(), processType).stream()
                 .map(AttachmentDecider.Neighbour::homeNodeId)
                 .findFirst()
                 .orElse(null);
         return wanted(env.get(), processType, size, home).inPool(body.pool());
     }
 
-    /** Returns the requirements for a node on which the process can run. */
+    /** Returns the volumes that must be on the node of a process: its own, and those that shared volumes tie to it. */
+List<AttachmentDecider.Neighbour> colocated(Env env, String processType) {
+List<String> tied = desired.processes(env).values().stream().map(DesiredProcess::spec).filter(spec -> spec.sharesVolumes() || spec.servesVolumes()).map(ProcessSpec::name).toList();
+List<Attachment> attachments = volumes.attachments(env.id());
+return (tied.contains(processType) ? tied : List.of(processType)).stream().flatMap(process -> volumes.neighbours(attachments, process).stream()).toList();
+}
+
+/** Returns the requirements for a node on which the process can run. */
     Wanted wanted(Env env, String processType, long size, @Nullable String nodeId) {
         return desired.process(env, processType)
                 .map(process -> new Wanted(

@@ -3,6 +3,7 @@ package dev.vt.control.storage.volume;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.EffectiveManifest.VolumeSpec;
 import dev.vt.manifest.ProcessSpec;
@@ -105,7 +106,9 @@ public final class VolumePlanner {
                 line("same", same.line(), attachment.id(), false);
             } else {
                 actions.add(new VolumeAction.Detach(attachment));
-                line("delete", name(attachment), attachment.id(), true);
+                // A volume that becomes shared or private, or gains or loses bind mounts, stays in use.
+boolean remounted = same != null && (same.mount().path().startsWith(SharedVolumes.ROOT) || attachment.definition().mountPath().startsWith(SharedVolumes.ROOT));
+line("delete", name(attachment), attachment.id(), !remounted);
             }
         }
         for (VolumeSpec spec : manifest.volumes()) {

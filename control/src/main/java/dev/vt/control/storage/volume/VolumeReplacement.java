@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The changes to volumes and attachments that replace one volume with another during a move, or rehome a lost one. Thread-safe. */
@@ -24,17 +25,19 @@ public final class VolumeReplacement {
     private final Envs envs;
     private final AttachmentChanges changes;
     private final Place wanted;
+private final BiFunction<Env, String, List<AttachmentDecider.Neighbour>> colocated;
 
     /** Returns the requirements that a process and a volume size put on a node. */
     interface Place {
         Wanted of(Env env, String processType, long sizeBytes, @Nullable String nodeId);
     }
 
-    VolumeReplacement(Volumes volumes, Envs envs, AttachmentChanges changes, Place wanted) {
+    VolumeReplacement(Volumes volumes, Envs envs, AttachmentChanges changes, Place wanted, BiFunction<Env, String, List<AttachmentDecider.Neighbour>> colocated) {
         this.volumes = volumes;
         this.envs = envs;
         this.changes = changes;
         this.wanted = wanted;
+this.colocated = colocated;
     }
 
     /** Returns the problem that prevents moving the volume and its process to a node, if any. */
@@ -56,9 +59,7 @@ public final class VolumeReplacement {
         }
         String process = attachment.definition().processType();
         String envId = Objects.requireNonNull(attachment.row().envId());
-        long together = volumes.attachments(envId).stream()
-                .filter(each -> each.definition().processType().equals(process))
-                .count();
+        long together = colocated.apply(env(volume, envId), process).size();
         if (together > 1) {
             return Optional.of(Problem.of(
                             ErrorCode.VOLUME_CONSTRAINTS_INVALID,
@@ -155,7 +156,7 @@ public final class VolumeReplacement {
             String envId = Objects.requireNonNull(attachment.row().envId());
             String process = attachment.definition().processType();
             // The volumes of a process share a node, so the first one decides.
-            String shared = volumes.neighbours(volumes.attachments(envId), process).stream()
+            String shared = colocated.apply(env(volume, envId), process).stream()
                     .filter(other -> !other.volumeId().equals(volume.id()))
                     .flatMap(other -> volumes.find(other.volumeId()).stream())
                     .filter(other -> !VolumeDecider.NODE_DELETED.equals(other.reasonCode()))

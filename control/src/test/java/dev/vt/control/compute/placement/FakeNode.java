@@ -20,6 +20,7 @@ import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.scheduler.view.InstanceStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,7 +73,7 @@ public final class FakeNode {
                 .put("overhead_bytes", 0)
                 .put("max_disks", 8)
                 .putArray("capabilities")
-                .add(RunOnce.CAPABILITY)
+                .add(RunOnce.CAPABILITY).add(SharedVolumes.BINDS_CAPABILITY).add(SharedVolumes.CLIENT_CAPABILITY)
                 .add(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY);
         for (Inventory.Pool pool : pools) {
             inventory.withArrayProperty("pools").add(Json.toTree(pool));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.Inventory;
 import dev.vt.control.compute.placement.FakeNode;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
@@ -20,10 +21,10 @@ final class TaskFixture {
     final FakeNode node;
     private final TestServer server;
 
-    TaskFixture(TestServer server) {
+    TaskFixture(TestServer server, Inventory.Pool... pools) {
         this.server = server;
         this.shop = Shop.on(server);
-        this.node = FakeNode.join(server, 1, 16_384);
+        this.node = FakeNode.join(server, 1, 16_384, pools);
     }
 
     /** Lets the node work until the condition holds. */
