@@ -6,6 +6,7 @@ import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodeNetwork.Allowance;
 import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.RoutedPort;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
@@ -116,7 +117,9 @@ public final class FilterTable {
     private List<String> envRules(Environment env, String peer, boolean inbound) {
         List<String> rules = new ArrayList<>();
         String members = "ip6 " + peer + " @members_" + env.envId();
-        rules.add(members + " " + (env.internal() ? "accept" : drop(Rule.INTERNAL_DISABLED)));
+        // Shared volumes work even where instances may not reach each other. Their server checks each client.
+env.members().stream().filter(member -> !env.internal() && member.process().equals(SharedVolumes.SERVER)).forEach(server -> rules.add(members + " ip6 daddr " + Ipv6Prefix.parse(server.address()).address() + " tcp dport 2049-2050 accept"));
+rules.add(members + " " + (env.internal() ? "accept" : drop(Rule.INTERNAL_DISABLED)));
         for (Allowance allowance : network.allowances()) {
             String here = inbound ? allowance.toEnvId() : allowance.fromEnvId();
             String there = inbound ? allowance.fromEnvId() : allowance.toEnvId();
