@@ -4,6 +4,7 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
+import dev.vt.kernel.SharedVolumes;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ final class ReadyInstance {
         TreeMap<String, String> newest = new TreeMap<>();
         for (Doc item : session.api().list(session.target().envPath() + "/instances", "listing instances")) {
             String type = item.str("process_type");
-            if (item.str("status").equals("ready") && (process == null || process.equals(type))) {
+            if (item.str("status").equals("ready") && (process == null ? !type.equals(SharedVolumes.SERVER) : process.equals(type))) {
                 newest.merge(type, item.str("id"), (a, b) -> a.compareTo(b) > 0 ? a : b);
             }
         }

@@ -3,6 +3,7 @@ package dev.vt.cli.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vt.cli.apply.RouteItem;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
@@ -70,7 +71,7 @@ final class ComposeProject {
         this.input = input;
         this.manifest = input.manifest().effective(input.env());
         Map<String, Object> services = new LinkedHashMap<>();
-        manifest.processes().forEach((name, process) -> services.put(name, service(process)));
+        manifest.processes().values().stream().filter(process -> !process.servesVolumes()).forEach(process -> services.put(process.name(), service(process)));
         if (manifest.releaseCommand() != null) {
             omissions.add("Compose does not run the release command; use docker compose run before an upgrade");
         }
@@ -176,9 +177,13 @@ final class ComposeProject {
     private List<Map<String, Object>> volumes(ProcessSpec process) {
         List<Map<String, Object>> volumes = new ArrayList<>();
         input.mounts().stream()
-                .filter(mount -> mount.process().equals(process.name()))
+                .filter(mount -> mount.process().equals(process.name()) && !mount.path().startsWith(SharedVolumes.ROOT))
                 .forEach(mount -> volumes.add(bind("volumes/" + mount.volume(), mount.path(), mount.readOnly())));
-        process.files().forEach(file -> volumes.add(manifestFile(process, file)));
+        for (ProcessSpec.Bind part : process.binds()) {
+String subpath = part.subpath().isEmpty() ? "" : "/" + part.subpath();
+input.mounts().stream().filter(mount -> mount.path().equals(SharedVolumes.ROOT + part.volume())).forEach(mount -> volumes.add(bind("volumes/" + mount.volume() + subpath, part.path(), part.readOnly())));
+}
+process.files().forEach(file -> volumes.add(manifestFile(process, file)));
         return volumes;
     }
 

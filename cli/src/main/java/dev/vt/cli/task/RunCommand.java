@@ -130,6 +130,7 @@ final class RunCommand extends VtCommand {
         }
         TaskOutput output = new TaskOutput(session, id, session.out(), globals.isJson());
         output.notice("task " + id);
+response.at("receipt.changes").items().stream().map(change -> change.str("summary")).filter(summary -> summary.startsWith("created, but ")).forEach(summary -> output.notice("warning: the task was " + summary));
         Optional<TaskOutput.Result> result = output.copy(true, Instant.MAX);
         if (result.isPresent()) {
             return exitCode(session, output, result.get());
