@@ -58,17 +58,23 @@ bool nfs_start_server(const struct config *config) {
         {"/proc/sys/fs/leases-enable", "0\n"},  // no delegations: a paused client would block the files that it has read
         {NFSD "/versions", "-3\n"},
         {NFSD "/nfsv4leasetime", "30\n"},  // how long the locks of a crashed client last
+        {NFSD "/nfsv4gracetime", "10\n"},  // the minimum
         {NFSD "/max_block_size", "262144\n"},
         {NFSD "/portlist", number},
         {NFSD "/threads", "8\n"},
-        {NFSD "/v4_end_grace", "Y\n"},  // no client outlives its server, so none has locks to reclaim
     };
     bool started = listener >= 0 && bind_watch_listen(listener, &address) &&
-                   load_modules("", "server") && mount("nfsd", NFSD, "nfsd", 0, NULL) == 0;
+                   make_directories("/var/lib/nfs/v4recovery") && load_modules("", "server") && mount("nfsd", NFSD, "nfsd", 0, NULL) == 0;
     for (size_t i = 0; started && i < sizeof settings / sizeof *settings; i++) {
         started = file_write_existing(settings[i][0], settings[i][1]);
     }
-    return started && close(listener) == 0;
+    if (started) {
+        // No client outlives its server, so none has locks to reclaim. A kernel that cannot track clients in the recovery directory
+        // refuses this, and the first clients then wait for the end of the grace period.
+        file_write_existing(NFSD "/v4_end_grace", "Y\n");
+        close(listener);
+    }
+    return started;
 }
 
 void nfs_stop_server(void) { file_write_existing(NFSD "/threads", "0\n"); }

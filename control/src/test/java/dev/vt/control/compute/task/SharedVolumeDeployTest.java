@@ -39,7 +39,7 @@ final TestServer server = new TestServer();
 void theFirstReleaseCommandHasTheVolumeAndLaterDeploysKeepItsServer() {
 TaskFixture f = new TaskFixture(server, POOL);
 String release = f.shop.released("one", SHARED + COMMAND);
-String failing = f.shop.deploy(release).id();
+String failing = firstDeploy(f, release);
 reportCreated(f);
 String command = commandOf(f, failing);
 assertThat(f.node.workload(command).process().binds()).containsExactly(new WorkloadSpec.Bind("/.vt/volumes/data", "", "/data", false, false, true));
@@ -66,7 +66,7 @@ assertThat(instances(f, "web")).doesNotContain(before);
 @Test
 void aVolumeBecomesSharedAndPrivateAgain() {
 TaskFixture f = new TaskFixture(server, POOL);
-String first = f.shop.deployed("one", PRIVATE);
+String first = firstDeploy(f, f.shop.released("one", PRIVATE));
 String volume = reportCreated(f);
 f.untilDeploy(first, "succeeded");
 TestReply plan = f.shop.client().post(f.shop.env() + "/plan", Json.object().put("release_id", f.shop.released("one", PRIVATE + COMMAND)));
@@ -81,6 +81,16 @@ TestReply back = f.shop.client().post(f.shop.env() + "/deploys", Json.object().p
 f.untilDeploy(back.id(), "succeeded");
 assertThat(devices(f, "web")).containsExactly(volume);
 assertThat(f.run(TaskFixture.command("ls")).json().at("/receipt/changes/0/summary").asText()).startsWith("created, but does not mount the private volume at /data");
+}
+
+/** A new volume needs an online node, and the fake one sends no heartbeats. */
+private static String firstDeploy(TaskFixture f, String release) {
+f.until("the deploy is accepted", () -> {
+TestReply reply = f.shop.deploy(release);
+assertThat(reply.toString()).containsAnyOf("202 ", "node_not_eligible");
+return reply.status() == 202;
+});
+return f.list("/deploys").getFirst().path("id").asText();
 }
 
 private static String commandOf(TaskFixture f, String deploy) {
