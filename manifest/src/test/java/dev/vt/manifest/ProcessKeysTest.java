@@ -112,4 +112,15 @@ class ProcessKeysTest {
                                 .sleepAfterSeconds()))
                 .containsExactly(300, 0);
     }
+
+    @Test
+    void anImageReplacesTheLocalSourcesOfAProcess() {
+        Manifest manifest = Fixtures.valid(WEB + "build.context = 'web'\ncopy = [{ source = 'site', path = '/www' }]");
+
+        Manifest sent = Fixtures.valid(LocalSources.of(manifest).getFirst().replaceIn(manifest, "shop:files").text());
+
+        assertThat(LocalSources.of(sent)).isEmpty();
+        assertThat(sent.effective("prod").process("web").orElseThrow())
+                .matches(process -> "shop:files".equals(process.image()) && process.settings().hasAliasesOrCopies());
+    }
 }

@@ -109,6 +109,20 @@ class NameServerTest {
     }
 
     @Test
+    void aliasesAndShortNamesResolveOnlyInTheirEnvironment() {
+        Zone named = zoneOf(
+                new Member("inst_j", "jobs", JOBS.address(), true, List.of()),
+                new Member("inst_1", "web", WEB.address(), true, List.of(), null, null, List.of("my_web", "web.local")));
+
+        for (String name : List.of("my_web.e.a.o.vt.internal.", "web.local.", "web.")) {
+            assertThat(addresses(ask(named, JOBS, name, Type.AAAA, 0))).containsExactly(WEB_PROCESS);
+        }
+        Record question = Record.newRecord(Name.fromConstantString("web.local."), Type.A, DClass.IN);
+        assertThat(QueryAnswers.isOurs(named, JOBS, question)).isTrue();
+        assertThat(QueryAnswers.isOurs(named, STRANGER, question)).isFalse();
+    }
+
+    @Test
     void aStandaloneVmResolvesToItsOwnAddress() {
         List<Member> vms = List.of(
                 new Member("vm_1", "one", WEB.address(), true, List.of()),

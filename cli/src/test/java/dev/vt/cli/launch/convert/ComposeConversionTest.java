@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,9 +32,20 @@ class ComposeConversionTest {
 
     private final Map<String, ImageFacts> images = new HashMap<>();
 
+    private final Map<String, String> storage = new HashMap<>();
+    private List<String> publish = List.of();
+
     private record Result(Conversion conversion, String text, EffectiveManifest manifest) {
         ProcessSpec process(String name) {
             return manifest.process(name).orElseThrow();
+        }
+
+        List<String> losses() {
+            return conversion.losses().stream().map(Loss::id).toList();
+        }
+
+        List<String> routes() {
+            return conversion.routeLines("h.test");
         }
 
         String skipped() {
@@ -54,7 +67,7 @@ class ComposeConversionTest {
                 directory.resolve("compose.yaml"),
                 "compose.yaml",
                 new SourceFile.Options(
-                        directory, null, null, null, reference -> images.getOrDefault(reference, ImageFacts.NONE)));
+                        directory, null, null, null, reference -> images.getOrDefault(reference, ImageFacts.NONE)).with(publish, storage));
         String text = conversion.manifest("app", "default", conversion.image().orElse(null), "app.example.com");
         ManifestResult read = Manifests.read(text.getBytes(UTF_8));
         assertThat(read).as(text).isInstanceOf(ManifestResult.Valid.class);
@@ -212,21 +225,21 @@ class ComposeConversionTest {
     }
 
     @Test
-    void onlyABindMountOfDataBecomesAVolume() throws IOException {
+    void theBuildContextIsNotMountedOverItsImage() throws IOException {
         Files.createDirectory(directory.resolve("src"));
         write("src/app.js", "");
 
         Result result = convert("""
                 services:
                   web:
-                    build: .
-                    volumes: ["./src:/app", "./data:/data", "./app.conf:/opt/app.conf", "/var/run/docker.sock:/var/run/docker.sock"]
+                    build: ./src
+                    volumes: ["./src:/app", "./data:/data", "./app.conf:/opt/app.conf:ro", "/var/run/docker.sock:/var/run/docker.sock"]
                 """);
 
         assertThat(result.process("web").mounts())
                 .extracting(ProcessSpec.Mount::path)
                 .containsExactly("/data");
-        assertThat(result.skipped()).contains("./src is not mounted", "./app.conf is not mounted", "no Docker socket");
+        assertThat(result.skipped()).contains("./src: it is not mounted", "./app.conf was not copied", "no Docker socket");
     }
 
     @Test
@@ -241,7 +254,7 @@ class ComposeConversionTest {
                 services:
                   proxy:
                     image: nginx:1
-                    volumes: ["./nginx.conf:/etc/nginx/nginx.conf:ro", "./redis.conf:/etc/redis.conf", "./init:/docker-entrypoint-initdb.d", "/etc/passwd:/etc/passwd"]
+                    volumes: ["./nginx.conf:/etc/nginx/nginx.conf:ro", "./redis.conf:/etc/redis.conf:ro", "./init:/docker-entrypoint-initdb.d", "/etc/hostname:/etc/name:ro"]
                 """);
 
         assertThat(result.process("proxy").files())
@@ -251,7 +264,7 @@ class ComposeConversionTest {
                         new ProcessSpec.File("/docker-entrypoint-initdb.d/1.sql", "SELECT '''a';\r\n", false));
         assertThat(result.secret("PROXY_REDIS_CONF")).isEqualTo("requirepass canary\n");
         assertThat(result.skipped())
-                .contains("redis.conf may contain a credential", "/etc/passwd was not copied: it is outside");
+                .contains("redis.conf may contain a credential", "/etc/hostname was not copied: it is outside");
     }
 
     @Test
@@ -279,14 +292,16 @@ class ComposeConversionTest {
     }
 
     @Test
-    void aNameThatNoLongerResolvesIsReported() throws IOException {
+    void everyNameOfAServiceBecomesAnAlias() throws IOException {
         Result result = convert("""
                 services:
-                  web: {image: "shop:1", environment: {DB_HOST: shop_postgres}}
-                  db: {image: "postgres:17", container_name: shop_postgres}
+                  web: {image: "shop:1", links: ["my_db:linked"], environment: {DB_HOST: shop-my_db-1}}
+                  my_db: {image: "postgres:17", container_name: Shop_PG, hostname: pg, networks: {default: {aliases: [db.local]}}}
                 """);
 
-        assertThat(result.skipped()).contains("the name shop_postgres does not resolve; use db");
+        assertThat(result.process("my-db").settings().aliases())
+                .containsExactly("db.local", "linked", "my_db", "pg", "shop-my_db-1", "shop_pg");
+        assertThat(result.losses()).isEmpty();
     }
 
     @Test
@@ -341,7 +356,7 @@ class ComposeConversionTest {
                         null,
                         "command",
                         null,
-                        10,
+                        5,
                         10,
                         60,
                         1,
@@ -405,7 +420,6 @@ class ComposeConversionTest {
                 "command: '-p ${PASS}'",
                 "entrypoint: [a, '${PASS:?}']",
                 "healthcheck: {test: [CMD, a, $PASS]}",
-                "environment: [PASS]",
                 "environment: {PASS: $UNSET}"
             })
     void anUnsetPasswordMustBeSetBeforeADeploy(String setting) throws IOException {
@@ -433,8 +447,7 @@ class ComposeConversionTest {
                 "extends: {file: ../base.yaml, service: a}",
                 "ports: ['${ADDRESS}:80:80']",
                 "ports: ['100.64.0.7:80:80']",
-                "ports: ['192.168.1.2:80:80']",
-                "build: .}, gate: {build: gate, ports: ['80:80'], image: nginx"
+                "ports: ['192.168.1.2:80:80']"
             })
     void aServiceThatLosesARestrictionIsNotPublished(String setting) throws IOException {
         String service = "services: {web: {image: a, expose: [80], %s}}";
@@ -445,5 +458,114 @@ class ComposeConversionTest {
 
         assertThat(result.text).doesNotContain("[[routes]]");
         assertThat(result.skipped()).contains("the app has no route", "--port");
+    }
+
+    @Test
+    void aSecondDockerfileIsBuiltAndItsServiceKeepsTheRoute() throws IOException {
+        Result result = convert("services: {web: {build: ., expose: [80]}, gate: {build: gate, ports: ['80:80']}}");
+
+        assertThat(result.text).contains("[image.build]\ncontext = \"gate\"", "[processes.web.build]\ncontext = \".\"");
+        assertThat(result.routes()).containsExactly("https://h.test to gate:80");
+    }
+
+    @Test
+    void everyWritableMountPersistsAndKeepsItsPlaceAfterAnEdit() throws IOException {
+        write("notes.db", "");
+        Result first = convert("""
+                services:
+                  web: {image: a, volumes: ["./config/:/etc/forge", "./certs:/etc/certs", "./notes.db:/srv/notes.db", "./media:/m"]}
+                  job: {image: a, volumes: ["./media/new:/in:ro"]}
+                """);
+        storage.putAll(first.conversion.storage());
+
+        assertThat(first.losses()).isEmpty();
+        assertThat(storage).isEqualTo(Map.of("./config", "config", "./certs", "web-files/certs", "./notes.db", "web-files/notes.db", "./media", "media"));
+        assertThat(first.process("web").binds()).contains(new ProcessSpec.Bind("web-files", "/srv/notes.db", false, "notes.db", true, false));
+        assertThat(first.process("job").binds()).containsExactly(new ProcessSpec.Bind("media", "/in", true, "new", false, true));
+        assertThat(convert("services: {site: {image: a, volumes: ['./certs:/c']}, job: {image: a, volumes_from: [site]}}").process("job").binds())
+                .containsExactly(new ProcessSpec.Bind("web-files", "/c", false, "certs", false, true));
+    }
+
+    @Test
+    void projectFilesAreCopiedButCredentialsAndDataAreNot() throws IOException {
+        Files.createDirectory(directory.resolve("site"));
+        write("site/index.html", "mine");
+        write("site/.env", "A=canary");
+        write("dump.sql", "-- large\n".repeat(10_000));
+        write("notes.db", "rows");
+        write("nginx.conf", "resolver 127.0.0.11;");
+
+        Result result = convert("services: {web: {image: a, volumes: ['./site:/www', './dump.sql:/d.sql', './notes.db:/n.db', '$PWD/nginx.conf:/etc/nginx/nginx.conf']}}");
+
+        assertThat(result.text).contains("source = \"site\"\npath = \"/www\"", "source = \"dump.sql\"").doesNotContain("canary", "source = \"notes");
+        assertThat(result.process("web").files()).containsExactly(
+                new ProcessSpec.File("/.vt-copy/www/.env", "${secret:WEB__ENV}", false),
+                new ProcessSpec.File("/etc/nginx/nginx.conf", "resolver 100.64.15.254;", false));
+        assertThat(result.losses()).containsExactly("services.web.volumes:./notes.db");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            80:3000, 8081:8080, 2222:22, 5432:5432 | https://h.test to web:3000; https://h.test:8081 to web:8080; TCP port 2222 to web:22
+            80:80, 443:443, 443:443/udp            | TLS for h.test to web:443; http://h.test to web:80
+            5353:53, 5353:53/udp                   | TCP port 5353 to web:53; UDP port 5353 to web:53
+            7000-7001:21115-21116                  | TCP port 7000 to web:21115; TCP port 7001 to web:21116
+            """)
+    void publishedPortsGetRoutes(String ports, String routes) throws IOException {
+        assertThat(String.join("; ", convert("services: {web: {image: a, ports: [" + ports + "]}}").routes())).isEqualTo(routes);
+    }
+
+    @Test
+    void aLoopbackPortIsOfferedARoute() throws IOException {
+        String file = "services: {web: {image: a, ports: ['127.0.0.1:3000:3000']}, feed: {image: b, ports: ['127.0.0.1:4000:4000']}}";
+        assertThat(convert(file).conversion.offers()).containsExactly("web:3000", "feed:4000");
+
+        publish = List.of("web:3000", "feed:4000=/feed");
+
+        assertThat(convert(file).routes()).containsExactly("https://h.test to web:3000", "https://h.test/feed to feed:4000");
+    }
+
+    @Test
+    void aSlowStartIsAwaitedAsLongAsDockerWould() throws IOException {
+        assertThat(convert("services: {web: {image: a, healthcheck: {test: a, start_period: 10m, interval: 5s, timeout: 9s, retries: 200}}}")
+                        .process("web").deploy().startupTimeoutSeconds())
+                .isEqualTo(1609);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart: ALWAYS", "mem_limit: lots", "ports: [http]", "volumes: ['a:/b:readonly']", "healthcheck: {test: [curl]}",
+        "healthcheck: {test: a, interval: soon}", "depends_on: {web: {condition: healthy}}"})
+    void anUnknownValueIsAnError(String setting) {
+        assertThatThrownBy(() -> convert("services: {web: {image: a, " + setting + "}}"))
+                .isInstanceOf(CliException.class)
+                .hasMessageContainingAll("services.web." + setting.replaceFirst(":.*", ""), "must");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            volumes: [/run/docker.sock:/d] | services.web.volumes:/run/docker.sock
+            volumes: [/srv/photos:/p]      | services.web.volumes:/srv/photos
+            environment: [PASS]            | services.web.environment.PASS
+            network_mode: host             | services.web.network_mode
+            volume: [a:/b]                 | services.web.volume
+            networks: [front]              | networks
+            ports: [25:25]                 | services.web.ports:25
+            """)
+    void aLossMustBeAccepted(String setting, String id) throws IOException {
+        Conversion conversion = convert("services: {db: {image: b, init: true}, web: {image: a, " + setting + "}}").conversion;
+
+        assertThatThrownBy(() -> conversion.requireAccepted(List.of(), "")).hasMessageContaining(id + ": ");
+        conversion.requireAccepted(List.of(id), "");
+    }
+
+    @Test
+    void anEnvFileFollowsTheRulesOfCompose() throws IOException {
+        write(".env", IntStream.range(0, 300).mapToObj(n -> "KEY_" + n + "=\n").collect(Collectors.joining())
+                + "A=one\nA=two\nB=\"$A ${NO:-d} \\$A\"\nINHERITED\n");
+
+        Result result = convert("services: {web: {image: a, env_file: .env}}");
+
+        assertThat(result.process("web").vars()).hasSize(300);
+        assertThat(result.secret("B")).isEqualTo("two d $A");
     }
 }
