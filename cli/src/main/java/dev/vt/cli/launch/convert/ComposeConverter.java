@@ -43,18 +43,18 @@ final class ComposeConverter {
 
     private @Nullable ComposeDatabase database;
 
-    private ComposeConverter(Path source, String file, SourceFile.Options options) throws IOException {
+    private ComposeConverter(Path source, String file, SourceFile.Options options, PrivateFiles files) throws IOException {
         this.options = options;
         this.file = file;
         this.out = new Conversion();
-        this.project = new ComposeProject(source, file, out);
+        this.project = new ComposeProject(source, file, out, files);
         this.root = project.read();
         this.services = root.table("services");
         this.environment = new ComposeEnvironment(project, root.table("secrets"), out);
     }
 
-    static Conversion convert(Path source, String file, SourceFile.Options options) throws IOException {
-        return new ComposeConverter(source, file, options).convert();
+    static Conversion convert(Path source, String file, SourceFile.Options options, PrivateFiles files) throws IOException {
+        return new ComposeConverter(source, file, options, files).convert();
     }
 
     private Conversion convert() throws IOException {

@@ -1,10 +1,7 @@
 package dev.vt.cli.launch.convert;
 
-import dev.vt.cli.core.InputFiles;
-import dev.vt.manifest.secrets.SecretBundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -170,8 +167,8 @@ final class ComposeEnvironment {
         Map<?, ?> declared = secrets.peek(source) instanceof Map<?, ?> map ? map : Map.of();
         byte[] value = null;
         Object file = declared.get("file") instanceof Withheld.Credential named ? named.value() : declared.get("file");
-        if (file instanceof String relative && Files.isRegularFile(project.path(relative))) {
-            value = InputFiles.bytes(project.path(relative), SecretBundle.MAX_VALUE_BYTES);
+        if (file instanceof String relative && project.secretFile(relative) instanceof byte[] content) {
+            value = content;
         } else if (declared.get("environment") instanceof String variable
                 && project.variables().get(variable) instanceof String text) {
             value = text.getBytes(StandardCharsets.UTF_8);

@@ -5,6 +5,7 @@ import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.manifest.dotenv.Dotenv;
 import dev.vt.manifest.dotenv.DotenvException;
+import dev.vt.manifest.secrets.SecretBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -27,11 +28,13 @@ final class ComposeProject {
     private final Path file;
     private final String name;
     private final Conversion out;
+    private final PrivateFiles privateFiles;
     private final Map<String, Map<String, String>> envFiles = new HashMap<>();
     private int values;
 
     /** @param name the file's name in messages */
-    ComposeProject(Path file, String name, Conversion out) {
+    ComposeProject(Path file, String name, Conversion out, PrivateFiles privateFiles) {
+        this.privateFiles = privateFiles;
         this.file = file;
         this.name = name;
         this.out = out;
@@ -85,7 +88,14 @@ final class ComposeProject {
                         CliError.usage("invalid_argument", shown + ":" + e.line() + ": " + e.getMessage(), e.fix()));
             }
         }
-        return Optional.ofNullable(envFiles.get(shown));
+        return privateFiles.variables(path(relative), Optional.ofNullable(envFiles.get(shown)));
+    }
+
+    /** Null if the file does not exist. */
+    byte @Nullable [] secretFile(String relative) throws IOException {
+        Path path = path(relative);
+        byte[] found = Files.isRegularFile(path) ? InputFiles.bytes(path, SecretBundle.MAX_VALUE_BYTES) : null;
+        return privateFiles.secret(path, Optional.ofNullable(found)).orElse(null);
     }
 
     /** Resolves a path of the Compose file. */

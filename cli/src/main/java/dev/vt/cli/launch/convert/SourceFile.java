@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds, parses and converts the configuration file of another platform. */
 public final class SourceFile {
-    private static final String IGNORE_HINT = "correct the file, or ignore it: vt launch --starter web";
+    public static final String IGNORE_HINT = "correct the file, or ignore it: vt launch --starter web";
     private static final List<String> NAMES =
             List.of("fly.toml", "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml");
 
@@ -75,11 +75,15 @@ public final class SourceFile {
     /** @param name the file's name in messages and suggested commands */
     public static Conversion convert(Path file, String name, Options options) throws IOException {
         if (!isFly(file)) {
-            return ComposeConverter.convert(file, name, options);
+            return convertCompose(file, name, options, PrivateFiles.AS_FOUND);
         }
         Conversion conversion = FlyConverter.convert(new Section("", (Map<?, ?>) toml(name, InputFiles.text(file))));
         conversion.sources.add(name);
         return conversion;
+    }
+
+    public static Conversion convertCompose(Path file, String name, Options options, PrivateFiles files) throws IOException {
+        return ComposeConverter.convert(file, name, options, files);
     }
 
     private static Object toml(String name, String text) {
