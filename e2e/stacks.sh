@@ -64,7 +64,7 @@ step_launch() {
   (
     cd "$home/shop"
     show 0 launch --hostname $domain
-    expect_no_match $password vt.toml "$work/all"
+    expect_no_match $password vt.toml vt.lock "$work/all"
     show 0 deploy --wait --wait-timeout 10m
   )
   expect_text "$work/all" "https://$domain"

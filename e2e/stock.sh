@@ -17,7 +17,7 @@ db_image=registry.example.test:5000/library/postgres:15
 web_image=$registry/dev/web:1
 roots=$home/services/pebble-root.pem
 
-all_steps() { printf '%s\n' up images database web https browser rollout options tasks failures compose; }
+all_steps() { printf '%s\n' up images database web https browser rollout options tasks failures compose files; }
 
 fetch() { on "$client_host" curl -sS --max-time 60 --cacert "$roots" "$@"; }
 # deploy_web CODE [SED_OPTION...]: deploys the sample's manifest with these edits.
@@ -244,9 +244,16 @@ step_compose() {
   dns_record a $host 192.0.2.3
   show 0 launch --dir "$home/stack" --hostname $host
   expect_no_match p4ssw0rd "$home/stack/vt.toml" "$work/all"
-  expect_text "$home/stack/vt.toml" '^command = \["/bin/sh", "-c", "pg_isready"\]$'
+  expect_no_text "$home/stack/vt.lock" p4ssw0rd
+  expect_exit 0 operator manifest convert --manifest "$home/stack/vt.toml"
+  expect_no_text "$work/out" p4ssw0rd
+  expect_text "$work/out" '^command = \["/bin/sh", "-c", "pg_isready"\]$'
   # As in db/vt.toml: under emulation, initdb can take longer than the default.
   printf '\n[processes.db.deploy]\nstartup_timeout_seconds = 600\n' >>"$home/stack/vt.toml"
+  printf '[[volumes]]\nname = "notes"\nsize = "1Gi"\n[[processes.proxy.mounts]]\nvolume = "notes"\npath = "/notes"\n' >>"$home/stack/vt.toml"
+  mkdir -p "$home/notes/old"
+  seq 50000 >"$home/notes/old/numbers"
+  stack 0 volumes upload notes "$home/notes" --manifest "$home/stack/vt.toml"
   deploy_stack 0
   expect_within 120 prints '"greeting": "from .env".*"visits": 1' fetch "https://$host/visit"
   expect_exit 0 fetch --include "https://$host/"
@@ -258,7 +265,7 @@ step_compose() {
 
   say "   a new release runs the migration again, and leaves the database running"
   db=$(db_instance)
-  sed -i 's/from .env/second/' "$home/stack/vt.toml"
+  sed -i 's/from .env/second/' "$home/stack/.env"
   deploy_stack 0
   expect_exit 0 fetch "https://$host/visit"
   expect_text "$work/out" '"greeting": "second".*"visits": 2'
@@ -270,12 +277,26 @@ step_compose() {
   [ "$(db_instance)" != "$db" ] || fail "the database was not restarted"
   expect_within 60 prints '"visits": 3' fetch "https://$host/visit"
 
-  say "   a failed migration leaves the previous version serving"
-  sed -i -e 's/"second"/"third"/' -e 's/"app.py", "migrate"/"app.py", "mistake"/' "$home/stack/vt.toml"
+  say "   a failed migration leaves the previous version serving; this deploy has no .env, as in CI"
+  rm "$home/stack/.env"
+  sed -i -e 's/GREETING: .*/GREETING: third/' -e 's/app.py migrate/app.py mistake/' "$home/stack/compose.yaml"
   deploy_stack 9
   expect_text "$work/all" 'process migrate did not start'
   expect_exit 0 fetch "https://$host/"
   expect_text "$work/out" '"greeting": "second"'
+}
+
+step_files() {
+  rm -rf "$home/copied"
+  stack 5 volumes upload notes "$home/notes"
+  stack 0 cp proxy:/notes/old "$home/copied"
+  expect_exit 0 diff -r "$home/notes/old" "$home/copied"
+
+  say "   a rescue instance has the volume, and the process starts again afterwards"
+  stack 0 cp --rescue "$home/notes/old/numbers" db:/var/lib/postgresql/data/rescued
+  expect_within 300 prints inst_ db_instance
+  stack 0 exec --process db -- tail -n 1 /var/lib/postgresql/data/rescued
+  expect_text "$work/out" '^50000$'
 }
 
 run_steps stock "$@"

@@ -32,7 +32,7 @@ END
 }
 
 launch_hint() {
-  show 0 "${launch[@]}"
+  show 0 "${launch[@]}" --convert
   expect_text "$work/out" 'hint .* --postgres managed'
   expect_text "$home/shop/vt.toml" '^\[processes\.db\.'
   rm "$home/shop/vt.toml"
@@ -49,8 +49,10 @@ launch_repeat() {
   show 0 "${launch[@]}" --postgres managed
   local create_role
   create_role=$(grep -o 'vt postgres connect .*' "$work/out")
-  expect_text "$home/shop/vt.toml" '^\[processes\.app[].]'
   expect_no_text "$home/shop/vt.toml" 'processes\.db|correct-horse'
+  expect_exit 0 operator manifest convert --manifest "$home/shop/vt.toml"
+  expect_text "$work/out" '^\[processes\.app[].]'
+  expect_no_text "$work/out" 'processes\.db|correct-horse'
   expect_exit 0 in_terminal "$create_role" type_password
 }
 type_password() {
