@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -98,26 +99,24 @@ public final class SecretChanges {
         return new Doc(members);
     }
 
-    private static Map<String, Object> change(String action, String name, String summary) {
-        return new TreeMap<>(Map.of("action", action, "kind", "secret", "name", name, "summary", summary, "destructive", false));
+    private static Map<String, Object> change(String op, String name, String summary) {
+        return new TreeMap<>(Map.of("op", op, "kind", "secret", "name", name, "summary", summary, "destructive", false));
     }
 
     /** Precedes the plan, which is refused while a substituted secret is not set. */
-    public void storeAdded(Session session) {
-        store(session, added, "added-secrets");
+    public Optional<Doc> storeAdded(Session session) {
+        return store(session, added, "added-secrets");
     }
 
-    /** Restarts processes, so it follows the confirmation. Returns whether there were any. */
-    public boolean storeChanged(Session session) {
-        store(session, changed, "changed-secrets");
-        return !changed.isEmpty();
+    /** Restarts processes, so it follows the confirmation. */
+    public Optional<Doc> storeChanged(Session session) {
+        return store(session, changed, "changed-secrets");
     }
 
-    private void store(Session session, List<String> names, String step) {
-        if (!names.isEmpty()) {
-            Doc _ = session.api()
-                    .mutate("PATCH", path(session), Map.of("set", encode(values, names)), session.idempotencyKey(step), "storing the secrets");
-        }
+    /** Returns the response; empty if there is nothing to store. */
+    private Optional<Doc> store(Session session, List<String> names, String step) {
+        return names.isEmpty() ? Optional.empty() : Optional.of(session.api()
+                    .mutate("PATCH", path(session), Map.of("set", encode(values, names)), session.idempotencyKey(step), "storing the secrets"));
     }
 
     private static Map<String, Object> encode(Map<String, byte[]> values, Collection<String> names) {

@@ -62,7 +62,8 @@ class DeployCommand extends VtCommand {
     /** The body of the last attempt to start the deploy, with the hash of the plan that the user confirmed. */
     private Map<String, Object> lastRequest = Map.of();
 
-    private SecretChanges secrets = SecretChanges.NONE;
+    /** The response to the last change of secrets that the files of a Compose stack caused. */
+    private Optional<Doc> storedSecrets = Optional.empty();
 
     DeployCommand() {}
 
@@ -94,7 +95,7 @@ class DeployCommand extends VtCommand {
         source.buildWith(build);
         source.check(session);
         Doc env = session.target().env();
-        secrets = source.secretChanges(session);
+        SecretChanges secrets = source.secretChanges(session);
         if (dryRun) {
             show(session, source, secrets.addTo(plan(session, body(source.planBody(session), processes))), showValues, session.out());
             return 0;
@@ -105,14 +106,16 @@ class DeployCommand extends VtCommand {
             throw usage("--plan-hash does not cover the secrets that the Compose files change; deploy without it");
         }
         Doc release = source.release(session);
-        secrets.storeAdded(session);
+        storedSecrets = secrets.storeAdded(session);
         Map<String, Object> body = body(Map.of("release_id", release.str("id")), processes);
         Doc plan = plan(session, body);
         if (!session.globals().isJson()) {
             show(session, source, secrets.addTo(plan), showValues, session.err());
         }
         confirm(session, env, secrets.addTo(plan));
-        if (secrets.storeChanged(session)) {
+        Optional<Doc> changed = secrets.storeChanged(session);
+        if (changed.isPresent()) {
+            storedSecrets = changed;
             plan = planAfterSecrets(session, env, body, plan);
         }
         try {
@@ -267,8 +270,9 @@ class DeployCommand extends VtCommand {
                 response,
                 session.idempotencyKey(),
                 next);
-        if (unchanged && !secrets.isEmpty()) {
-            return EnvWait.finish(session, wait, receipt.withSentence("changed the secrets of " + app + " in " + name));
+        if (unchanged && storedSecrets.isPresent()) {
+            String sentence = "changed the secrets of " + app + " in " + name;
+            return EnvWait.finish(session, wait, new Receipt(sentence, receipt.target(), storedSecrets.get(), session.idempotencyKey(), next));
         }
         return DeployWait.finish(
                 session, wait, receipt, deployId, "deploy of " + app + " v" + release.str("number") + " to " + name);

@@ -14,6 +14,7 @@ import dev.vt.cli.launch.convert.SourceFile;
 import dev.vt.cli.output.Confirm;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
+import dev.vt.manifest.ComposeSettings;
 import dev.vt.manifest.Finding;
 import dev.vt.manifest.Hostnames;
 import dev.vt.manifest.ManifestResult;
@@ -85,6 +86,9 @@ final class LaunchCommand extends VtCommand {
 
     @Option(names = "--name", paramLabel = "APP", description = "Name of the app (default: the name of the directory)")
     private @Nullable String name;
+
+    @Option(names = "--convert", description = "Write a complete vt.toml instead of one that refers to the Compose file")
+    private boolean complete;
 
     @Option(names = "--no-deploy", hidden = true, description = "No effect: launch never deploys")
     @SuppressWarnings("UnusedVariable")
@@ -201,9 +205,22 @@ final class LaunchCommand extends VtCommand {
             secrets.add("confirm --none");
         }
         String host = host(defaults, target, conversion.servesHttp());
+        ComposeSettings settings = new ComposeSettings(
+                ComposeReference.relative(directory, source),
+                host,
+                service,
+                port,
+                database == null ? null : database.host(),
+                List.of(),
+                conversion.losses().stream().map(loss -> loss.id()).distinct().toList(),
+                ComposeReference.secretsFor(target, stored),
+                conversion.storage());
         Path manifest = write(
                 directory,
-                conversion.manifest(target.app().str("name"), target.project().str("name"), ref, host));
+                complete || SourceFile.isFly(source)
+                        ? conversion.manifest(target.app().str("name"), target.project().str("name"), ref, host)
+                        : ComposeReference.text(target, settings, image, conversion));
+        ComposeReference.writeLock(manifest, defaults);
         List<String> warnings =
                 new ArrayList<>(defaults.warnings().stream().distinct().toList());
         List<Receipt.Next> next = next(target, secrets);

@@ -1,5 +1,6 @@
 package dev.vt.cli.launch;
 
+import dev.vt.cli.compose.ImageLookup;
 import dev.vt.cli.core.InputFiles;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliException;
@@ -13,9 +14,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ final class LaunchDefaults {
     private final List<String> warnings = new ArrayList<>();
 
     private final Map<String, ImageFacts> images = new HashMap<>();
+    private final Set<String> unreadable = new HashSet<>();
 
     LaunchDefaults(Session session) {
         this.session = session;
@@ -70,11 +74,10 @@ final class LaunchDefaults {
         return hostname;
     }
 
-    /** The response of {@code inspect-image}. */
-    record Inspection(
-            List<String> exposedPorts,
-            List<String> volumes,
-            @Nullable ImageHealthCheck healthCheck) {}
+    /** Returns the facts of an image that has been read. */
+    Optional<ImageFacts> known(String reference) {
+        return Optional.ofNullable(images.get(reference)).filter(_ -> !unreadable.contains(reference));
+    }
 
     /** @param reference null for the image that the Dockerfile builds */
     ImageFacts image(Doc app, Optional<Path> dockerfile, @Nullable String reference) throws IOException {
@@ -86,19 +89,12 @@ final class LaunchDefaults {
 
     private ImageFacts inspect(Doc app, String reference) {
         try {
-            Inspection found = session.api()
-                    .once()
-                    .query(
-                            session.target().orgPath() + "/apps/" + app.str("id") + "/inspect-image",
-                            Map.of("image_ref", reference),
-                            "reading the image")
-                    .as(Inspection.class);
-            return new ImageFacts(
-                    ImageFacts.tcpPorts(found.exposedPorts().stream()), found.volumes(), found.healthCheck());
+            return ImageLookup.inspect(session.api().once(), session.target().orgPath() + "/apps/" + app.str("id"), reference);
         } catch (CliException e) {
             if (session.shell().interrupts().raised()) {
                 throw e;
             }
+            unreadable.add(reference);
             warnings.add("check the ports, volumes and health check in vt.toml, because " + reference
                     + " could not be read: " + e.error().message());
             return ImageFacts.NONE;

@@ -3,6 +3,7 @@ package dev.vt.runtime.channel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vt.kernel.GuestTools;
 import dev.vt.runtime.ByteChannelPair;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -442,6 +443,17 @@ final class GuestInitTest {
             assertThat(result.out()).isEqualTo("hello");
             assertThat(result.err()).isEqualTo("e\n");
             assertThat(result.exit()).isEqualTo("{\"exit_code\":5,\"reason\":\"exited\"}");
+        }
+    }
+
+    @Test
+    void execCanRunTheToolsOfInit() throws Exception {
+        ExecRequest request = new ExecRequest(GuestTools.pack("/etc/passwd"), false, 0, 0, Map.of(), false);
+        try (GuestChannel channel = running("sleep 60");
+                ExecSession session = channel.openExec(request, TIMEOUT)) {
+            ExecResult result = drain(session);
+            assertThat(result.exit()).contains("\"exit_code\":0");
+            assertThat(result.out()).contains("root:");
         }
     }
 

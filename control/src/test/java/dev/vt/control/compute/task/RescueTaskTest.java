@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.testing.TestServer;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
 import dev.vt.kernel.GuestTools;
 import dev.vt.kernel.Json;
 import org.junit.jupiter.api.Test;
@@ -26,7 +30,11 @@ class RescueTaskTest {
                 mounts = [{ volume = "data", path = "/data" }]
                 """);
         String volume = f.shop.client().get(f.shop.org() + "/volumes").json().at("/items/0/id").asText();
-        REPORT
+        Owner owner = server.control().store().read(handle -> handle.createQuery("SELECT org_id, project_id, app_id, env_id FROM volumes")
+                .map((row, _) -> new Owner(row.getString(1), row.getString(2), row.getString(3), row.getString(4)))
+                .one());
+        NewEvent created = new NewEvent(new AggregateKey("volume", volume), "volume.status_changed", owner, Json.object().put("status", "available"));
+        assertThat(server.control().system().asSystem("test", draft -> draft.append(created))).isInstanceOf(SystemMutations.Outcome.Applied.class);
         f.untilDeploy(deploy, "succeeded");
 
         String id = f.run(Json.object().put("rescue", true)).id();
