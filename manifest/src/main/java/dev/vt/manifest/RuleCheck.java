@@ -50,6 +50,7 @@ final class RuleCheck {
         rules.processes.keySet().forEach(name -> new SubstitutionRules(rules.root, name, findings).check());
         new TaskRules(rules.root, rules.processes, findings).check();
         new DependencyRules(rules.processes, findings).check();
+        StackRules.check(rules.processes, findings);
         new RouteRules(rules.root, rules.processes, findings).check();
     }
 
@@ -75,7 +76,7 @@ final class RuleCheck {
                         value.at(),
                         "contains " + secret.get()
                                 + "; manifests are stored permanently, so use vt secrets set instead");
-            } else if (SecretPatterns.isCredentialName(name) && !SecretReferences.occurIn(value.value())) {
+            } else if (SecretPatterns.isCredentialName(name) && !value.value().isEmpty() && !SecretReferences.occurIn(value.value())) {
                 findings.add(
                         W_SECRET_NAME,
                         value.at(),
@@ -86,6 +87,7 @@ final class RuleCheck {
 
     private void process(Fields process) {
         variables(process, "vars");
+        variables(process.sub("build"), "args");
         Fields restart = process.sub("restart");
         if (!restart.text("policy").map(Text::value).orElse("always").equals("on-failure")) {
             restart.any("max_retries")
@@ -98,7 +100,7 @@ final class RuleCheck {
         files(process);
         scaling(process);
         autoscaling(process);
-        new RegionRules(process, findings).check();
+        new RegionRules(process, MountRules.hasPrivateVolume(root, process), findings).check();
         placement(process.sub("placement"));
         if (!MountRules.hasPrivateVolume(root, process)) {
             rollout(process.sub("deploy"), root.sub("deploy"));
@@ -179,7 +181,7 @@ final class RuleCheck {
         }
         long interval = health.whole("interval_seconds").map(Whole::value).orElse(10L);
         long timeout = health.whole("timeout_seconds").map(Whole::value).orElse(2L);
-        if (timeout > interval) {
+        if (timeout > interval && !type.equals("command")) {
             findings.add(
                     E_RANGE,
                     culprit(health, "timeout_seconds", "interval_seconds"),

@@ -19,6 +19,7 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.LocalSources;
 import dev.vt.manifest.Manifest;
 import java.util.HashSet;
 import java.util.List;
@@ -35,8 +36,12 @@ public final class Releases {
              SELECT id, org_id, app_id, env_id, number, p.value ->> 'image_ref', p.value ->> 'image_digest', p.value -> 'resolved_digests'
              FROM releases, jsonb_each(process_images::jsonb) p) images""";
 
+    private static final int ALIASES_LEVEL = 6;
+
     /** A server below this level would start a process with the reference in place of the secret. */
     private static final int SUBSTITUTION_LEVEL = 6;
+
+    private static final int BIND_MOUNTS_LEVEL = 6;
 
     private final StateReader state;
 
@@ -200,11 +205,24 @@ public final class Releases {
     }
 
     private void requireSupported(Manifest manifest) {
+if (manifest.usesBindMounts() && new Clusters(state).require().featureLevel() < BIND_MOUNTS_LEVEL) {
+throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "shared volumes, subpaths and nested mounts require feature level " + BIND_MOUNTS_LEVEL + ", which not all servers support yet").withHint("run the same version on every server: vt cluster servers"));
+}
         if (manifest.substitutesSecrets() && new Clusters(state).require().featureLevel() < SUBSTITUTION_LEVEL) {
             throw new ProblemException(Problem.of(
                             ErrorCode.NOT_SUPPORTED,
                             "substitute_secrets requires feature level " + SUBSTITUTION_LEVEL
                                     + ", which not all servers support yet")
+                    .withHint("run the same version on every server: vt cluster servers"));
+        }
+        if (!LocalSources.of(manifest).isEmpty()) {
+            throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "build and copy.source of a process need the files of the project")
+                    .withHint("vt deploy"));
+        }
+        if (manifest.effective("").processes().values().stream().anyMatch(process -> process.settings().hasAliasesOrCopies())
+                && new Clusters(state).require().featureLevel() < ALIASES_LEVEL) {
+            throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED,
+                            "aliases and copy require feature level " + ALIASES_LEVEL + ", which not all servers support yet")
                     .withHint("run the same version on every server: vt cluster servers"));
         }
     }
