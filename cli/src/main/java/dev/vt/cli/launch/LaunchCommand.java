@@ -221,8 +221,8 @@ final class LaunchCommand extends VtCommand {
                 service,
                 port,
                 database == null ? null : database.host(),
-                List.of(),
-                conversion.losses().stream().map(loss -> loss.id()).distinct().toList(),
+                choices.publish(),
+                choices.accepted(),
                 ComposeReference.secretsFor(target, stored),
                 conversion.storage());
         Path manifest = write(
