@@ -1,6 +1,7 @@
 package dev.vt.cli;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -94,6 +95,11 @@ final class StubApi implements AutoCloseable {
         try (OutputStream out = exchange.getResponseBody()) {
             out.write(bytes);
         }
+    }
+
+    /** Hands the requests below a path to a handler, without recording them. */
+    void serve(String path, HttpHandler handler) {
+        server.createContext(path, handler);
     }
 
     List<String> calls() {

@@ -388,6 +388,9 @@ final class ComposeConverter {
                 ComposePorts.likelyHttp(image.ports()).ifPresent(port -> process.ports.addFirst(port));
             }
             process.ports.addAll(image.ports());
+        } else if (!ownCommand && service.peek("expose") == null && !ComposePorts.isBacking(service)
+                && !process.ports.isEmpty() && process.ports.stream().allMatch(ComposePorts::isOptional)) {
+            ComposePorts.likelyHttp(image.ports()).ifPresent(process.ports::addFirst);
         }
     }
 

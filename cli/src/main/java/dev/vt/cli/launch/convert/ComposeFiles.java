@@ -11,6 +11,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,12 +64,12 @@ final class ComposeFiles {
     void copy(ComposeMount mount, boolean persists, boolean isFile, List<ComposeMount> stored) throws IOException {
         Path root = project.path(mount.source());
         boolean state = persists && (!isFile || DATA_FILE.matcher(mount.target()).matches());
-        if (!ComposeMount.within(mount.source(), ".")
-                || (Files.exists(root) && !root.toRealPath().startsWith(project.path(".").toRealPath()))) {
+        if (!mount.source().startsWith(".") || !(contains(project.path("."), root) || contains(manifestDirectory, root))) {
             if (state) {
                 dataLeft(mount);
+                ComposeRestrictions.mountLost(mount.service(), mount.target(), out);
             } else {
-                missing(mount, "it is outside the directory of the Compose file");
+                missing(mount, "it is outside the directories of the Compose file and of vt.toml");
             }
             return;
         }
@@ -76,6 +77,14 @@ final class ComposeFiles {
             if (!state) {
                 missing(mount, "it does not exist");
             }
+            return;
+        }
+        if (stored.stream()
+                .filter(other -> other.process().equals(mount.process()) && ComposeMount.within(mount.target(), other.target()))
+                .max(Comparator.comparing(ComposeMount::target))
+                .filter(ComposeMount::readOnly)
+                .isPresent()) {
+            missing(mount, "its target is in a read-only volume");
             return;
         }
         List<Path> files;
@@ -99,6 +108,10 @@ final class ComposeFiles {
             return;
         }
         deliver(mount, root, files, persists, stored);
+    }
+
+    private static boolean contains(Path directory, Path file) throws IOException {
+        return file.startsWith(directory) && (!Files.exists(file) || file.toRealPath().startsWith(directory.toRealPath()));
     }
 
     private void dataLeft(ComposeMount mount) {

@@ -98,6 +98,11 @@ final class ComposePorts {
                 && String.valueOf(service.peek("volumes")).contains("docker.sock");
     }
 
+    /** Web apps open their ports for SSH and RTMP only once these are enabled, so they do not show readiness. */
+    static boolean isOptional(int port) {
+        return port == 22 || port == 2222 || port == 1935;
+    }
+
     static boolean isProxy(Section service) {
         return String.valueOf(service.peek("image"))
                 .matches("(.*/)?(nginx|nginx-unprivileged|caddy|haproxy|httpd)([:@].*)?");

@@ -132,7 +132,8 @@ final class ComposeRoutes {
         // A file without a published HTTP port was written for a proxy.
         Map.Entry<String, ProcessDraft> main = processes.firstEntry();
         if (ports.stream().noneMatch(port -> port.isWeb() && !ComposePorts.isBacking(port.service))
-                && !ComposePorts.isBacking(services.table(main.getKey()))) {
+                && !ComposePorts.isBacking(services.table(main.getKey()))
+                && (services.table(main.getKey()).peek("expose") != null || ports.stream().noneMatch(port -> port.name.equals(main.getKey())))) {
             ComposePorts.likelyHttp(main.getValue().ports)
                     .filter(exposed -> ports.stream().noneMatch(port -> port.id().equals(main.getKey() + ":" + exposed)))
                     .ifPresent(port -> out.serveHttp(main.getValue(), port));
