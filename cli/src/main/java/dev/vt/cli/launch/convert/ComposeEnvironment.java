@@ -67,7 +67,7 @@ final class ComposeEnvironment {
         });
         Stream.concat(fromFiles.keySet().stream(), table.keys().stream())
                 .filter(name -> name.matches("(?i).*TRUST.*PROX.*"))
-                .forEach(name -> out.skip(table.path(name), "proxies do not connect from Docker's address ranges; check the value"));
+                .forEach(name -> out.skip(name, "proxies do not connect from Docker's address ranges; check the value"));
         List<String> optional = new ArrayList<>();
         for (String name : table.keys()) {
             if (changes.urls().contains(name)) {

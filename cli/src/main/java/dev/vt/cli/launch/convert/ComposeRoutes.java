@@ -154,8 +154,11 @@ final class ComposeRoutes {
             out.harmless(id, "HTTP/3 is not routed; clients use TCP instead");
         } else if (DENIED.contains(listen) || (udp && CLUSTER_UDP.contains(listen))) {
             out.lose(id, "it has no route, because the cluster reserves this port; publish another one");
+        } else if (ports.stream().anyMatch(other -> other.published.hostPort() == listen && other.published.udp() == udp && isRouted(other))) {
+            out.lose(id, "it has no route, because another service publishes the same port");
         } else {
-            add(id, port.route(udp ? Kind.UDP : port.published.isHttp() ? Kind.HTTP : Kind.TCP_RAW, listen));
+            boolean http = port.published.isPrivate() ? port.isWeb() : port.published.isHttp();
+            add(id, port.route(udp ? Kind.UDP : http ? Kind.HTTP : Kind.TCP_RAW, listen));
             if (listen < 1024) {
                 out.skip(id, "an operator must add this port to edge.shared_ports" + (udp ? "" : " for IPv4 clients"));
             }

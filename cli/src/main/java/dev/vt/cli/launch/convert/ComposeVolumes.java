@@ -142,6 +142,9 @@ final class ComposeVolumes {
                 out.lose(mount.id(), "a Unix socket in a shared volume does not connect two processes; use TCP");
             }
         }
+        if (mounts.stream().anyMatch(mount -> !mount.isBind() && !mount.isAnonymous())) {
+            out.skip("volumes", "the data of Docker's volumes is not copied; a new volume gets the image's files at its path, unless they exceed 64 MiB or 4096 entries");
+        }
         if (!out.sharedVolumes.isEmpty()) {
             out.skip("volumes", "processes share " + String.join(", ", out.sharedVolumes)
                     + "; Unix sockets, inotify and SQLite in WAL mode do not work between them");
