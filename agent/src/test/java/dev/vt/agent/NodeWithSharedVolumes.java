@@ -20,6 +20,7 @@ import dev.vt.runtime.host.HostCommand;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +28,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests shared volumes and bind mounts in real guests, for any driver. */
 abstract class NodeWithSharedVolumes extends NodeWithVolumes {
+/** A client boots only after its server. */
+static final Duration TWO_BOOTS = BOOT.multipliedBy(2);
+
 private static final String SHARED = SharedVolumes.ROOT + "a";
 private static final String PRIVATE = SharedVolumes.ROOT + "b";
 private static final long MEMORY = 192L << 20;
@@ -39,7 +43,7 @@ void aClientStopsBeforeItsServerAndFindsItsFilesWithTheNext() throws Exception {
 Workloads client = client(2).mounts(mount(B, UUID_B, PRIVATE, false));
 Assignment mounted = with(client, "web", new Bind(PRIVATE, "etc/notes", "/etc/notes", false, true, false), new Bind(PRIVATE, "new.db", "/srv/new.db", false, true, false), new Bind(SHARED, "", "/view", true, false, true), WWW, new Bind(PRIVATE, "cache", "/www/var/cache", false, false, false));
 send(holder(1), mounted);
-server.awaitStatus(client.id(), "ready", BOOT);
+server.awaitStatus(client.id(), "ready", TWO_BOOTS);
 assertThat(run(client, "cat /www/index /www/var/seed /etc/notes /srv/new.db")).isEqualTo("index\nseed\nnotes\n");
 assertThat(run(client, "echo a > /www/t; mv /www/t /www/a; stat -c %u:%g /www /view/a /srv/new.db")).isEqualTo("1000:1000\n".repeat(3));
 assertThat(run(client, "touch /view/b 2>&1; chown 0 /www/a 2>&1; ls " + SHARED + " 2>&1")).contains("Read-only", "not permitted", "Permission denied");
@@ -59,7 +63,7 @@ assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device(volume).toString()))
 }
 size = 2 * GIB;
 send(holder(3), mounted);
-server.awaitStatus(client.id(), "ready", BOOT);
+server.awaitStatus(client.id(), "ready", TWO_BOOTS);
 assertThat(run(client, "cat /www/a /www/last /etc/notes /srv/new.db /www/var/cache/b")).isEqualTo("a\nstopped\nb\nb\nb\n");
 assertThat(fileSystemKib(client, "/www")).isGreaterThan(1_900_000);
 }
@@ -69,7 +73,7 @@ assertThat(fileSystemKib(client, "/www")).isGreaterThan(1_900_000);
 void aClientOutlivesTheAgentButNotItsServer() throws Exception {
 Workloads client = client(2);
 send(holder(1), with(client, "web", WWW));
-server.awaitStatus(client.id(), "ready", BOOT);
+server.awaitStatus(client.id(), "ready", TWO_BOOTS);
 agent.kill();
 restartAgent();
 assertThat(run(client, "echo a | dd of=/www/a conv=fsync; cat /www/a")).isEqualTo("a\n");
@@ -78,7 +82,7 @@ Path process = runDir.resolve(driver().equals("qemu") ? "vm" : "container").reso
 ProcessHandle.of(Long.parseLong(Files.readString(process).split(" ", -1)[0])).orElseThrow().destroyForcibly();
 
 awaitDetail("server_lost");
-server.awaitStatus(client.id(), "ready", BOOT);
+server.awaitStatus(client.id(), "ready", TWO_BOOTS);
 assertThat(run(client, "cat /www/a")).isEqualTo("a\n");
 }
 
@@ -88,8 +92,8 @@ void twoClientsSeeEachOthersFilesAndLocks() throws Exception {
 Workloads one = client(2).start("snapshot");
 Workloads two = client(3).start("snapshot");
 send(holder(1), with(one, "web", WWW), with(two, "worker", WWW));
-server.awaitStatus(one.id(), "ready", BOOT);
-server.awaitStatus(two.id(), "ready", BOOT);
+server.awaitStatus(one.id(), "ready", TWO_BOOTS);
+server.awaitStatus(two.id(), "ready", TWO_BOOTS);
 assertThat(run(two, "cat /www/a")).isEmpty();
 run(one, "echo old > /www/a");
 assertThat(run(two, "cat /www/a")).isEqualTo("old\n");

@@ -18,7 +18,7 @@ class SharedVolumesOnQemuTest extends NodeWithSharedVolumes {
 void theServerEnforcesReadOnlyAccessAndRefusesOtherAddresses() throws Exception {
 Workloads reader = client(2, "0", List.of());
 send(holder(1), with(reader, "web", new Bind(SharedVolumes.ROOT + "a", "", "/www", true, false, true)));
-server.awaitStatus(reader.id(), "ready", BOOT);
+server.awaitStatus(reader.id(), "ready", TWO_BOOTS);
 assertThat(run(reader, "mount -o remount,rw /www && grep ' /www ' /proc/mounts; touch /www/a 2>&1")).contains("nfs4 rw,", "Read-only");
 
 Path modules = directory.resolve("modules");
@@ -30,7 +30,7 @@ server.awaitStatus(reader.id(), "stopped", BOOT);
 
 Workloads other = client(3, "0", list(modules));
 send(holder(1), with(other, "other"));
-server.awaitStatus(other.id(), "ready", BOOT);
+server.awaitStatus(other.id(), "ready", TWO_BOOTS);
 assertThat(run(other, "cd /extra; for m in $(cat client); do insmod $m; done; ls /sys/module")).contains("nfsv4");
 assertThat(run(other, mount)).isEqualTo("0\n");
 }

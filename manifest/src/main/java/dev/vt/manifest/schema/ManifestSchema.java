@@ -147,7 +147,7 @@ public final class ManifestSchema {
                             key(
                                     "max",
                                     new IntegerShape(0, 1000),
-                                    "Maximum number of replicas. Required with a target; otherwise defaults to 100, or 1 with mounts."),
+                                    "Maximum number of replicas. Required with a target; otherwise defaults to 100, or 1 with a private volume."),
                             key(
                                     "target_requests",
                                     new IntegerShape(1, 100_000),

@@ -51,7 +51,7 @@ final class ProcessChange {
                 && current.process().stop().equals(spec.stop())) {
             differences.add("stop");
         }
-        differences.addAll(otherReasons);
+        otherReasons.stream().filter(reason -> !differences.contains(reason)).forEach(differences::add);
         if (differences.isEmpty() && target.runsOncePerRelease()) {
             differences.add("runs once for each release");
         }

@@ -85,6 +85,7 @@ assertThat(f.run(TaskFixture.command("ls")).json().at("/receipt/changes/0/summar
 
 /** A new volume needs an online node, and the fake one sends no heartbeats. */
 private static String firstDeploy(TaskFixture f, String release) {
+f.shop.confirmNone();
 f.until("the deploy is accepted", () -> {
 TestReply reply = f.shop.deploy(release);
 assertThat(reply.toString()).containsAnyOf("202 ", "node_not_eligible");
