@@ -155,6 +155,9 @@ final class ComposeProject {
         put.accept("ports", ports);
         put.accept("volumes", volumes);
         put.accept("depends_on", dependencies(process));
+        if (!process.settings().aliases().isEmpty()) {
+            put.accept("networks", Map.of("default", Map.of("aliases", process.settings().aliases())));
+        }
         put.accept("healthcheck", healthcheck(process));
         put.accept("restart", scheduled ? "no" : restart(process.restart()));
         put.accept("mem_limit", process.resources().memoryBytes() / (1 << 20) + "m");
