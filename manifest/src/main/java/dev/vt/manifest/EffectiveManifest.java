@@ -46,11 +46,11 @@ public record EffectiveManifest(
     /**
      * A route that the deploy creates.
      *
-     * @param hostname normalized by {@link Hostnames}; null only for {@code tcp_raw}
+     * @param hostname normalized by {@link Hostnames}; null only for {@code tcp_raw} and {@code udp}
      * @param listenPort the port that the edge listens on
      * @param process target process type
      * @param port target port number
-     * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
+     * @param kind {@code tls_passthrough}, {@code tcp_raw}, {@code udp} or {@code http}
      * @param proxyProtocol {@code off} or {@code v2}
      * @param ipv4 {@code off}, {@code also} or {@code required}
      * @param pathPrefix for {@code http} routes only, without a trailing slash; null matches every path

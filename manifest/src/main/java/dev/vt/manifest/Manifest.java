@@ -111,6 +111,10 @@ public final class Manifest {
         return names.stream().sorted().toList();
     }
 
+    public boolean hasUdpPorts() {
+        return normalized().path("processes").valueStream().anyMatch(Ports::hasUdp);
+    }
+
     public boolean substitutesSecrets() {
         return normalized()
                 .path("processes")

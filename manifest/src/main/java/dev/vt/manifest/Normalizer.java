@@ -54,9 +54,12 @@ final class Normalizer {
             if (process.path("stop").path("signal").asText().equals("TERM")) {
                 ((ObjectNode) process).put(EXPLICIT_TERM, true);
             }
-            if (!process.has("health") && !process.path("ports").isEmpty()) {
-                ((ObjectNode) process)
-                        .set(FIRST_PORT, process.path("ports").path(0).path("internal"));
+            if (!process.has("health")) {
+                process.path("ports")
+                        .valueStream()
+                        .filter(port -> !Ports.isUdp(port))
+                        .findFirst()
+                        .ifPresent(port -> ((ObjectNode) process).set(FIRST_PORT, port.path("internal")));
             }
         }
         return complete(document);
@@ -162,12 +165,13 @@ final class Normalizer {
         }
         process.path("ports").forEach(port -> {
             if (!port.has("name")) {
-                ((ObjectNode) port).put("name", "p" + port.path("internal").asInt());
+                ((ObjectNode) port).put("name", Ports.defaultName(port.path("internal").asInt(), Ports.isUdp(port)));
             }
         });
         sort(
                 process.get("ports"),
-                Comparator.comparingInt(port -> port.path("internal").asInt()));
+                Comparator.comparingInt((JsonNode port) -> port.path("internal").asInt())
+                        .thenComparing(port -> Ports.isUdp(port)));
         sort(
                 process.get("mounts"),
                 Comparator.comparing(mount -> mount.path("path").asText()));
@@ -223,7 +227,8 @@ final class Normalizer {
                 owner.get("routes"),
                 Comparator.comparing((JsonNode route) -> route.path("hostname").asText())
                         .thenComparingInt(route -> route.path("listen_port").asInt())
-                        .thenComparing(route -> route.path("path_prefix").asText()));
+                        .thenComparing(route -> route.path("path_prefix").asText())
+                        .thenComparing(route -> route.path("kind").asText()));
     }
 
     private static void environments(ObjectNode document) {

@@ -20,6 +20,7 @@ public record PreviewManifest(String name, String hostname, int sleepAfterSecond
 
     private static final String WEB = "web";
     private static final int HTTPS = 443;
+    private static final int PLAIN_HTTP = 80;
 
     /** A preview's manifest, and the URL that it serves. */
     public record Derived(Manifest manifest, String url) {}
@@ -52,7 +53,7 @@ public record PreviewManifest(String name, String hostname, int sleepAfterSecond
                 .findFirst()
                 .ifPresent(region -> process.putObject("regions").put(region, 1));
         process.remove("fallback");
-        if (sleepAfterSeconds > 0 && !process.path("ports").isEmpty()) {
+        if (sleepAfterSeconds > 0 && !process.path("ports").isEmpty() && !Ports.hasUdp(process)) {
             process.put("sleep_after", sleepAfterSeconds);
         }
     }
@@ -66,6 +67,7 @@ public record PreviewManifest(String name, String hostname, int sleepAfterSecond
                     .valueStream()
                     .map(ObjectNode.class::cast)
                     .filter(route -> route.path("kind").asText().equals("http"))
+                    .filter(route -> route.path("listen_port").asInt() != PLAIN_HTTP)
                     .sorted(Comparator.comparing(
                             route -> !route.path("process").asText().equals(WEB)))
                     .toList();
@@ -78,7 +80,7 @@ public record PreviewManifest(String name, String hostname, int sleepAfterSecond
             }
         }
         JsonNode ports = branch.normalized().path("processes").path(WEB).path("ports");
-        return ports.size() == 1
+        return ports.size() == 1 && !Ports.isUdp(ports.path(0))
                 ? List.of(Json.object()
                         .put("kind", "http")
                         .put("process", WEB)

@@ -172,7 +172,11 @@ public record ProcessSpec(
     public record Restart(String policy, @Nullable Integer maxRetries, int backoffSeconds) {}
 
     /** A declared port. Its name and its number, {@code internal}, are each unique in the process. */
-    public record Port(String name, int internal, String protocol) {}
+    public record Port(String name, int internal, String protocol) {
+        public boolean udp() {
+            return protocol.equals(Ports.UDP);
+        }
+    }
 
     /**
      * The health check of a process.

@@ -108,7 +108,7 @@ public record ProjectFile(
 
         /** Returns what identifies the route in its environment, such as {@code shop.example.com:443/api}. */
         public String address() {
-            return Objects.requireNonNullElse(hostname, "") + ":" + listenPort
+            return Objects.requireNonNullElse(hostname, "") + ":" + listenPort + (kind.equals(Ports.UDP) ? "/udp" : "")
                     + Objects.requireNonNullElse(pathPrefix, "");
         }
     }

@@ -112,7 +112,9 @@ final class ProjectRules {
             boolean raw = route.text("kind")
                     .filter(kind -> kind.value().equals("tcp_raw"))
                     .isPresent();
-            if (given.isPresent() && hostname.isEmpty()) {
+            if (RouteRules.isUdp(route)) {
+                RouteRules.checkUdpKeys(route, findings);
+            } else if (given.isPresent() && hostname.isEmpty()) {
                 findings.add(E_HOSTNAME, given.get().at(), "must be a DNS name");
             } else if (!route.has("hostname") && !raw) {
                 findings.add(E_MISSING_KEY, route.at(), "hostname is required unless kind is tcp_raw");
@@ -124,6 +126,7 @@ final class ProjectRules {
             }
             RouteRules.checkAllowList(route, findings);
             String address = hostname.orElse("") + ":" + RouteRules.listenPort(route)
+                    + (RouteRules.isUdp(route) ? "/udp" : "")
                     + RouteRules.normalPrefix(
                             route.text("path_prefix").map(Text::value).orElse(""));
             if (!addresses.add(address)) {

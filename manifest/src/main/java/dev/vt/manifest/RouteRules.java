@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -41,6 +42,8 @@ final class RouteRules {
     /** By {@code hostname:port}: the path prefixes of HTTP routes. */
     private final Map<String, Set<String>> prefixes = new HashMap<>();
 
+    private final Set<Long> udpPorts = new HashSet<>();
+
     RouteRules(Fields root, Map<String, Table> processes, Findings findings) {
         this.root = root;
         this.processes = processes;
@@ -50,6 +53,10 @@ final class RouteRules {
     void check() {
         for (Fields route : root.elements("routes")) {
             target(route);
+            if (isUdp(route)) {
+                udp(route);
+                continue;
+            }
             String kind = route.text("kind").map(Text::value).orElse("");
             boolean raw = kind.equals("tcp_raw");
             boolean http = kind.equals("http");
@@ -57,8 +64,7 @@ final class RouteRules {
             if (http) {
                 httpKeys(route);
             } else {
-                HTTP_KEYS.forEach(key ->
-                        route.any(key).ifPresent(value -> findings.add(E_VALUE, value.at(), "needs kind = \"http\"")));
+                refuseHttpKeys(route);
             }
             if (http && hostname.isPresent()) {
                 takenPath(route, hostname.orElseThrow());
@@ -79,6 +85,33 @@ final class RouteRules {
                         at,
                         "needs backend_expects_proxy_protocol = true: a process that does not expect the PROXY header reads it as data");
             }
+        }
+    }
+
+    private void refuseHttpKeys(Fields route) {
+        HTTP_KEYS.forEach(
+                key -> route.any(key).ifPresent(value -> findings.add(E_VALUE, value.at(), "needs kind = \"http\"")));
+    }
+
+    static boolean isUdp(Fields route) {
+        return route.text("kind").map(Text::value).orElse("").equals(Ports.UDP);
+    }
+
+    private void udp(Fields route) {
+        refuseHttpKeys(route);
+        checkUdpKeys(route, findings);
+        if (!udpPorts.add(listenPort(route))) {
+            findings.add(E_DUPLICATE, route.at(), "two routes for UDP port " + listenPort(route));
+        }
+    }
+
+    static void checkUdpKeys(Fields route, Findings findings) {
+        Consumer<TomlNode> refuse = value -> findings.add(E_VALUE, value.at(), "does not apply to udp routes; remove it");
+        route.any("hostname").ifPresent(refuse);
+        route.text("proxy_protocol").filter(value -> !value.value().equals("off")).ifPresent(refuse);
+        route.any("allow_no_sni").filter(_ -> route.isTrue("allow_no_sni")).ifPresent(refuse);
+        if (listenPort(route) == 443) {
+            findings.add(E_VALUE, route.at(), "a udp route needs a listen_port other than 443");
         }
     }
 
@@ -145,7 +178,8 @@ final class RouteRules {
             return;
         }
         route.any("port").ifPresent(port -> {
-            if (RuleCheck.isDeclared(port, new Fields(process), "process " + name.value(), findings)
+            if (RuleCheck.isDeclared(port, isUdp(route), new Fields(process), "process " + name.value(), findings)
+                    && !isUdp(route)
                     && !process.entries().containsKey("health")) {
                 findings.add(
                         W_NO_HEALTH,

@@ -120,10 +120,11 @@ final class RuleCheck {
 
     private void ports(Fields process) {
         Set<Long> numbers = new HashSet<>();
+        Set<Long> udpNumbers = new HashSet<>();
         Set<String> names = new HashSet<>();
         for (Fields port : process.elements("ports")) {
             port.whole("internal").ifPresent(number -> {
-                if (!numbers.add(number.value())) {
+                if (!(Ports.isUdp(port) ? udpNumbers : numbers).add(number.value())) {
                     findings.add(E_DUPLICATE, number.at(), "port " + number.value() + " is declared twice");
                 }
             });
@@ -139,11 +140,12 @@ final class RuleCheck {
     private static Optional<String> portName(Fields port) {
         return port.text("name")
                 .map(Text::value)
-                .or(() -> port.whole("internal").map(number -> "p" + number.value()));
+                .or(() -> port.whole("internal").map(number -> Ports.defaultName(number.value(), Ports.isUdp(port))));
     }
 
     /** Whether the process declares the port that a name or number refers to. Adds a finding if not. */
-    static boolean isDeclared(TomlNode reference, Fields process, String whose, Findings findings) {
+    static boolean isDeclared(TomlNode reference, boolean udp, Fields process, String whose, Findings findings) {
+        boolean otherProtocol = false;
         List<String> names = new ArrayList<>();
         for (Fields port : process.elements("ports")) {
             Optional<Long> number = port.whole("internal").map(Whole::value);
@@ -154,11 +156,17 @@ final class RuleCheck {
                 case Text wanted -> name.isPresent() && name.get().equals(wanted.value());
                 default -> true;
             };
-            if (same) {
+            if (same && Ports.isUdp(port) == udp) {
                 return true;
             }
+            otherProtocol |= same;
         }
-        if (reference instanceof Text wanted) {
+        if (otherProtocol) {
+            findings.add(
+                    E_PORT_UNDECLARED,
+                    reference.at(),
+                    "needs a port with protocol = \"" + (udp ? "udp" : "tcp") + "\"");
+        } else if (reference instanceof Text wanted) {
             findings.add(
                     E_PORT_UNDECLARED, wanted.at(), whose + " declares no port of this name", wanted.value(), names);
         } else if (reference instanceof Whole wanted) {
@@ -169,7 +177,7 @@ final class RuleCheck {
 
     private void health(Fields process) {
         Fields health = process.sub("health");
-        health.any("port").ifPresent(port -> isDeclared(port, process, "the process", findings));
+        health.any("port").ifPresent(port -> isDeclared(port, /* udp= */ false, process, "the process", findings));
         String type = health.text("type").map(Text::value).orElse("tcp");
         if (process.has("health") && !type.equals("command")) {
             require(health, "port", "port is required");
@@ -373,6 +381,10 @@ final class RuleCheck {
     }
 
     private void sleep(Fields process) {
+        process.whole("sleep_after")
+                .filter(after -> after.value() > 0 && process.elements("ports").stream().anyMatch(Ports::isUdp))
+                .ifPresent(after -> findings.add(
+                        E_VALUE, after.at(), "a UDP datagram does not wake an instance; remove sleep_after"));
         process.whole("sleep_after")
                 .filter(after -> after.value() > 0 && process.elements("ports").isEmpty())
                 .ifPresent(

@@ -53,7 +53,7 @@ final class TomlText {
             for (int i = 0; i < ports.size(); i++) {
                 ObjectNode port = (ObjectNode) ports.get(i);
                 int number = port.path("internal").asInt();
-                if (port.path("name").asText().equals("p" + number)) {
+                if (port.path("name").asText().equals(Ports.defaultName(number, Ports.isUdp(port)))) {
                     port.remove("name");
                 }
                 if (number == process.path(Normalizer.FIRST_PORT).asInt()) {

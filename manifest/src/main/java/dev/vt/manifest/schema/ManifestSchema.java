@@ -193,17 +193,10 @@ public final class ManifestSchema {
                                     key(
                                             "name",
                                             formed(1, 32, NAME.pattern(), "a name"),
-                                            "Name of the port. Defaults to p<internal>."),
+                                            "Name of the port. Defaults to p<internal>, or p<internal>-udp."),
                                     key("internal", new IntegerShape(1, 65_535), "Port number in the guest.")
                                             .mandatory(),
-                                    key(
-                                                    "protocol",
-                                                    new ChoiceShape(
-                                                            List.of("tcp"),
-                                                            Map.of(
-                                                                    "udp",
-                                                                    "only tcp ports are available; remove the port")),
-                                                    "Transport protocol.")
+                                    key("protocol", choice("tcp", "udp"), "Transport protocol.")
                                             .or("tcp")),
                             0,
                             64),
@@ -539,7 +532,7 @@ public final class ManifestSchema {
                             key(
                                     "hostname",
                                     text(1, 1024),
-                                    "DNS name; an http route may have a wildcard such as *.example.com. Required unless kind is tcp_raw."),
+                                    "DNS name; an http route may have a wildcard such as *.example.com. Required unless kind is tcp_raw or udp."),
                             key(
                                     "path_prefix",
                                     formed(1, 256, "(?:/[A-Za-z0-9._~@:+-]+)*/?", "a path such as /api"),
@@ -553,7 +546,7 @@ public final class ManifestSchema {
                             key(
                                             "kind",
                                             new ChoiceShape(
-                                                    List.of("tls_passthrough", "tcp_raw", "http"),
+                                                    List.of("tls_passthrough", "tcp_raw", "http", "udp"),
                                                     Map.of("http_terminate", "use kind = \"http\"")),
                                             "How connections are matched.")
                                     .or("tls_passthrough"),
@@ -567,7 +560,7 @@ public final class ManifestSchema {
                             key(
                                             "ipv4",
                                             choice("off", "also", "required"),
-                                            "Whether the route is served on the environment's IPv4 address.")
+                                            "Whether the route is served on the environment's dedicated IPv4 address.")
                                     .or("off"),
                             key("allow_no_sni", new FlagShape(), "Accept TLS clients that send no server name (SNI).")
                                     .or(false),
