@@ -39,17 +39,18 @@ bool bound_socket_is_open(const struct bound_socket *socket) {
     return stat(fd_path(socket, path), &found) == 0 && S_ISSOCK(found.st_mode) && found.st_ino == socket->inode;
 }
 
-// False unless the call binds a TCP socket to a fixed IPv6 port.
+// False unless the call binds a TCP or UDP socket to a fixed IPv6 port.
 static bool read_bind(const struct seccomp_notif *call, struct bound_socket *socket) {
     *socket = (struct bound_socket){.thread = (pid_t)call->pid, .fd = (int)call->data.args[0]};
     char path[64];
     char protocol[32] = "";
     struct stat found;
     if (getxattr(fd_path(socket, path), "system.sockprotoname", protocol, sizeof protocol - 1) < 0 ||
-        (strcmp(protocol, "TCPv6") != 0 && strcmp(protocol, "MPTCPv6") != 0) || stat(path, &found) < 0) {
+        (strcmp(protocol, "TCPv6") != 0 && strcmp(protocol, "MPTCPv6") != 0 && strcmp(protocol, "UDPv6") != 0) || stat(path, &found) < 0) {
         return false;
     }
     socket->inode = found.st_ino;
+    socket->udp = strcmp(protocol, "UDPv6") == 0;
     snprintf(path, sizeof path, "/proc/%d/mem", socket->thread);
     int memory = open(path, O_RDONLY | O_CLOEXEC);
     if (memory < 0) {
@@ -114,6 +115,8 @@ bool bind_watch_start(const struct bind_handler *calls) {
     return true;
 }
 
+bool bind_watch_bind(int fd, const struct sockaddr_in6 *address) { return syscall(SYS_bind, fd, address, sizeof *address, INIT_MARK) == 0; }
+
 bool bind_watch_listen(int fd, const struct sockaddr_in6 *address) {
-    return syscall(SYS_bind, fd, address, sizeof *address, INIT_MARK) == 0 && syscall(SYS_listen, fd, BACKLOG, 0, INIT_MARK) == 0;
+    return bind_watch_bind(fd, address) && syscall(SYS_listen, fd, BACKLOG, 0, INIT_MARK) == 0;
 }

@@ -7,12 +7,13 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-// A TCP socket of the workload that is bound, or is about to be bound, to a fixed IPv6 port.
+// A TCP or UDP socket of the workload that is bound, or is about to be bound, to a fixed IPv6 port.
 struct bound_socket {
     struct sockaddr_in6 address;
     pid_t thread;
     int fd;
     ino_t inode;
+    bool udp;
 };
 
 struct bind_handler {
@@ -25,6 +26,7 @@ bool bind_watch_start(const struct bind_handler *handler);
 // Whether the descriptor still refers to the same socket.
 bool bound_socket_is_open(const struct bound_socket *socket);
 // bind(2) and listen(2) for init, which would deadlock waiting for its own answer if it called them directly.
+bool bind_watch_bind(int fd, const struct sockaddr_in6 *address);
 bool bind_watch_listen(int fd, const struct sockaddr_in6 *address);
 
 #endif

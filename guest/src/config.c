@@ -343,8 +343,20 @@ static void read_ipv4(struct check *c, struct config_ipv4 *ipv4, const struct js
     }
 }
 
+static void read_udp_ports(struct check *c, struct config *config, const struct json *network) {
+    const struct json *list = json_member(network, "udp_ports") != NULL ? array(c, network, "udp_ports", CONFIG_UDP_PORTS) : NULL;
+    for (const struct json *p = list ? list->child : NULL; p != NULL; p = p->next) {
+        int64_t port;
+        if (!json_integer(p, 1, 65535, &port)) {
+            bad(c, "network.udp_ports: not port numbers");
+            return;
+        }
+        config->udp_ports[config->udp_port_count++] = (uint16_t)port;
+    }
+}
+
 static void read_network(struct check *c, struct config *config, const struct json *network) {
-    static const char *const keys[] = {"address", "gateway", "mtu", "dns", "search", "joined", NULL};
+    static const char *const keys[] = {"address", "gateway", "mtu", "dns", "search", "joined", "udp_ports", NULL};
     if (!known_keys(c, network, "network", keys)) {
         return;
     }
@@ -375,6 +387,7 @@ static void read_network(struct check *c, struct config *config, const struct js
     }
     read_joined(c, config, network);
     read_ipv4(c, &config->ipv4, json_member(network, "x_ipv4"));
+    read_udp_ports(c, config, network);
 }
 
 static void read_volumes(struct check *c, struct config *config, const struct json *document) {

@@ -12,6 +12,8 @@
 enum { CONFIG_GROUPS = 64, CONFIG_PRESTART = 2, CONFIG_VOLUMES = 8, CONFIG_DNS = 3, CONFIG_SEARCH = 6, CONFIG_JOINED = 3 };
 enum { CONFIG_FILES = 32, CONFIG_SUBSTITUTED = 256 };
 
+enum { CONFIG_UDP_PORTS = 1024 };
+
 struct config_prestart {
     char **argv;
     int timeout_s;
@@ -71,6 +73,8 @@ struct config {
     size_t search_count;
     struct config_joined joined[CONFIG_JOINED];
     size_t joined_count;
+    uint16_t udp_ports[CONFIG_UDP_PORTS];
+    size_t udp_port_count;
     bool secrets;
     bool secrets_env;    // also as environment variables
     bool secrets_files;  // also as one file each

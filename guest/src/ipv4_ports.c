@@ -15,6 +15,7 @@
 #include "loop.h"
 #include "net.h"
 #include "relay.h"
+#include "udp_ports.h"
 
 enum {
     MAX_PORTS = 256,
@@ -200,6 +201,10 @@ static void on_scan(struct timer *timer) {
 }
 
 static void on_binding(const struct bound_socket *socket) {
+    if (socket->udp) {
+        udp_ports_release(socket);
+        return;
+    }
     claims[next_claim++ % MAX_CLAIMS] = *socket;
     struct port *port = find_port(ntohs(socket->address.sin6_port));
     if (port != NULL && port->watch.fd >= 0) {
@@ -232,5 +237,8 @@ void ipv4_ports_start(const struct config *with_network) {
     config = with_network;
     if (!watching) {
         scan_soon();
+    } else if (config->udp_port_count > 0) {
+        max_relays -= (UDP_MAX_FLOWS + (int)config->udp_port_count) / 2;
+        udp_ports_start(config, client_alias);
     }
 }

@@ -57,7 +57,11 @@ final class GuestConfigs {
                         spec.network().joined().stream()
                                 .map(each -> new GuestConfig.Joined(each.mac(), each.mtu(), each.ipv6(), each.ipv4()))
                                 .toList(),
-                        ipv4(spec.network()).orElse(null)),
+                        ipv4(spec.network()).orElse(null),
+                        spec.network().ports().stream()
+                                .filter(port -> port.protocol().equals("udp"))
+                                .map(WorkloadSpec.Port::port)
+                                .toList()),
                 usesSecrets(spec),
                 scratch,
                 scratch == GuestConfig.Scratch.KEPT ? spec.resources().scratchBytes() : null,

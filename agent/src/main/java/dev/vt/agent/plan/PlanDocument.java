@@ -283,7 +283,7 @@ record PlanDocument(
     private static boolean isComplete(Assignment assignment) {
         WorkloadSpec spec = assignment.workload();
         return spec != null
-                && Stream.of(WorkloadSpec.V1, WorkloadSpec.V2, WorkloadSpec.V3, WorkloadSpec.V4)
+                && Stream.of(WorkloadSpec.V1, WorkloadSpec.V2, WorkloadSpec.V3, WorkloadSpec.V4, WorkloadSpec.V5)
                         .anyMatch(known -> known.equals(spec.specVersion()))
                 && assignment.instanceId().equals(spec.instanceId())
                 && spec.orgId() != null

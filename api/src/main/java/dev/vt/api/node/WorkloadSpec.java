@@ -51,6 +51,8 @@ public record WorkloadSpec(
     public static final String V3 = "v3";
     /** Adds {@code secrets.substitute}. */
     public static final String V4 = "v4";
+    /** Adds UDP ports. */
+    public static final String V5 = "v5";
 
     /** Documents of older servers have no mounts. */
     @SuppressWarnings("NullAway")

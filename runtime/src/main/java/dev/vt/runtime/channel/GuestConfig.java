@@ -154,6 +154,7 @@ public record GuestConfig(
      * @param dns IPv6 resolvers, at most 3
      * @param search domains for {@code /etc/resolv.conf}, at most 6
      * @param joined additional interfaces, at most 3; an older init rejects them
+     * @param udpPorts those that init relays to a workload that listens only on IPv4; an older init rejects them
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Network(
@@ -165,8 +166,11 @@ public record GuestConfig(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Joined> joined,
 
             @JsonProperty("x_ipv4") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Ipv4 ipv4) {
+            Ipv4 ipv4,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> udpPorts) {
         public Network {
+            udpPorts = List.copyOf(udpPorts);
             dns = List.copyOf(dns);
             search = List.copyOf(search);
             joined = List.copyOf(joined);
@@ -174,7 +178,7 @@ public record GuestConfig(
 
         /** With only IPv6 on {@code eth0}. */
         public Network(String address, String gateway, int mtu, List<String> dns, List<String> search) {
-            this(address, gateway, mtu, dns, search, List.of(), null);
+            this(address, gateway, mtu, dns, search, List.of(), null, List.of());
         }
     }
 

@@ -37,6 +37,7 @@ public final class Releases {
 
     /** A server below this level would start a process with the reference in place of the secret. */
     private static final int SUBSTITUTION_LEVEL = 6;
+    private static final int UDP_LEVEL = 6;
 
     private final StateReader state;
 
@@ -200,6 +201,12 @@ public final class Releases {
     }
 
     private void requireSupported(Manifest manifest) {
+        if (manifest.hasUdpPorts() && new Clusters(state).require().featureLevel() < UDP_LEVEL) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.NOT_SUPPORTED,
+                            "UDP ports require feature level " + UDP_LEVEL + ", which not all servers support yet")
+                    .withHint("run the same version on every server: vt cluster servers"));
+        }
         if (manifest.substitutesSecrets() && new Clusters(state).require().featureLevel() < SUBSTITUTION_LEVEL) {
             throw new ProblemException(Problem.of(
                             ErrorCode.NOT_SUPPORTED,

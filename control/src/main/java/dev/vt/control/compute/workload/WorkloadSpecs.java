@@ -127,6 +127,9 @@ public final class WorkloadSpecs {
     }
 
     private static String version(ProcessSpec process) {
+        if (process.ports().stream().anyMatch(ProcessSpec.Port::udp)) {
+            return WorkloadSpec.V5;
+        }
         if (!process.secretReferences().isEmpty()) {
             return WorkloadSpec.V4;
         }
