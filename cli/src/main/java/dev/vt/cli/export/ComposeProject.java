@@ -314,6 +314,7 @@ final class ComposeProject {
         List<String> ports = new ArrayList<>();
         Map<Integer, List<RouteItem>> byPort = input.routes().stream()
                 .filter(route -> route.target().processType().equals(process.name())
+                        && !route.kind().equals("udp")
                         && route.options().redirectTo().isEmpty())
                 .collect(Collectors.groupingBy(route -> route.target().port(), TreeMap::new, Collectors.toList()));
         byPort.forEach((port, routes) -> {
@@ -328,6 +329,9 @@ final class ComposeProject {
                             || !route.options().allow().isEmpty());
             ports.add((restricted ? "127.0.0.1:" : "") + host + ":" + port);
         });
+        input.routes().stream()
+                .filter(route -> route.kind().equals("udp") && route.target().processType().equals(process.name()))
+                .forEach(route -> ports.add(route.listenPort() + ":" + route.target().port() + "/udp"));
         return ports;
     }
 
@@ -335,7 +339,7 @@ final class ComposeProject {
     private Optional<Integer> mainPort(ProcessSpec process) {
         List<Integer> declared = Stream.concat(
                         input.manifest().firstPort(process.name()).stream(),
-                        process.ports().stream().map(ProcessSpec.Port::internal))
+                        process.ports().stream().filter(port -> !port.udp()).map(ProcessSpec.Port::internal))
                 .toList();
         return declared.stream()
                 .filter(port ->
