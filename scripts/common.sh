@@ -40,6 +40,7 @@ need_packages() {
       sitehost) wanted+=(mmdebstrap systemd-container apt-utils debian-archive-keyring zip unzip procps ansible-core openssh-client python3-dnspython) ;;
       compose) wanted+=(podman podman-compose netavark aardvark-dns iptables runc) ;;
       stock) wanted+=(mmdebstrap libnss3-tools) ;;
+      dig) wanted+=(bind9-dnsutils) ;;
       previews) wanted+=(unbound python3-yaml) ;;
       routes) wanted+=(mmdebstrap unbound python3-grpcio) ;;
       portable) wanted+=(mmdebstrap debian-archive-keyring qemu-user python3-yaml) ;;

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # samples/images/build.sh NAME...: builds images of Debian packages, as people bring them, as tags of the OCI layout guest/build/samples/images:
-# nginx, postgres, redis, java, node, chat, and stock_db and stock_web of samples/stock. They share their first layer.
+# nginx, postgres, redis, java, node, chat, php, mariadb, dnsmasq, and stock_db and stock_web of samples/stock. They share their first layer.
 # Needs root, mmdebstrap, umoci and a mirror of Debian.
-# postgres17, postgres18 and postgis (17 with PostGIS and pgvector) are from conda-forge, and need micromamba.
+# gitea, postgres17, postgres18 and postgis (17 with PostGIS and pgvector) are from conda-forge, and need micromamba.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/../.."
 source scripts/common.sh
@@ -86,6 +86,41 @@ node() { packages nodejs node-pg node-redis "$1"; }
 
 redis() { packages redis-server "$1"; }
 
+php() {
+  packages php8.2-fpm php8.2-mysql cron "$1"
+  printf '%s\n' '[global]' 'error_log = /proc/self/fd/2' 'daemonize = no' '[www]' 'user = www-data' 'listen = 9000' 'clear_env = no' \
+    'pm = static' 'pm.max_children = 2' > "$1/etc/php/8.2/fpm/php-fpm.conf"
+  find "$1"/etc/php/8.2/*/conf.d -type l ! -name '*mysqlnd.ini' ! -name '*mysqli.ini' -delete
+  rm -f "$1"/etc/cron.{d,daily}/*
+  install -D -m 644 samples/compose/index.php "$1/var/www/html/index.php"
+  chroot "$1" chown -R www-data: /var/www/html
+  echo '* * * * * www-data cd /var/www/html && id -un > cron.new && mv cron.new cron.txt' > "$1/etc/cron.d/notes"
+}
+
+mariadb() {
+  packages mariadb-server-core mariadb-client-core "$1"
+  chroot "$1" useradd --system --uid 999 --user-group mysql
+  printf '%s\n' '[mariadbd]' user=mysql skip-name-resolve innodb_log_file_size=8M innodb_buffer_pool_size=16M key_buffer_size=1M \
+    aria_pagecache_buffer_size=4M innodb_use_native_aio=0 > "$1/etc/mysql/conf.d/small.cnf"
+  mknod -m 666 "$1/dev/null" c 1 3
+  chroot "$1" mariadb-install-db --force --skip-test-db --user=mysql --datadir=/var/lib/mysql
+  rm "$1/dev/null"
+  install -m 755 "$here/mariadb-start" "$1/usr/local/bin/"
+}
+
+gitea() {
+  need_micromamba "Gitea comes from conda-forge"
+  packages git openssh-client "$1"
+  conda_create "$1/opt/gitea" --no-deps gitea
+  mv "$1/opt/gitea/bin/gitea" "$1/usr/local/bin/"
+  rm -r "$1/opt/gitea"
+  chroot "$1" useradd --uid 1000 --user-group --home-dir /data git
+  install -d -o 1000 -g 1000 "$1/data"
+  install -m 755 "$here/gitea-start" "$1/usr/local/bin/"
+}
+
+dnsmasq() { packages dnsmasq-base "$1"; }
+
 java() {
   mkdir -p "$1/usr/share/man/man1" "$1/srv"
   packages openjdk-17-jre-headless "$1"
@@ -141,6 +176,17 @@ build_postgis() {
   config postgis --config.env PATH=/opt/postgresql/bin:/usr/local/bin:/usr/bin:/bin --config.env PG_MAJOR=17 --config.cmd postgres
 }
 
+build_service() {
+  local layout=$1/layout
+  build_image "$1"
+  case "$name" in
+    php) config php --config.exposedports 9000/tcp --config.workingdir /var/www/html --config.stopsignal SIGQUIT --config.cmd php-fpm8.2 ;;
+    mariadb) config mariadb --config.exposedports 3306/tcp --config.volume /var/lib/mysql --config.entrypoint mariadb-start ;;
+    gitea) config gitea --config.exposedports 3000/tcp --config.exposedports 2222/tcp --config.user git --config.env USER=git --config.volume /data --config.cmd gitea-start ;;
+    dnsmasq) config dnsmasq --config.exposedports 53/udp --config.entrypoint dnsmasq --config.entrypoint --keep-in-foreground ;;
+  esac
+}
+
 # add_tags SOURCE TARGET: merges one layout into another. The index is replaced last and no blob is deleted, so readers are safe.
 add_tags() {
   local file
@@ -163,6 +209,9 @@ for name in "$@"; do
     postgis) builder=build_postgis inputs=("$(declare -f build_image conda_create)") ;;
     stock_db) inputs=("$(declare -f postgres)" samples/stock/db/entrypoint.sh) ;;
     stock_web) inputs=(samples/stock/web/app.py) ;;
+    php) builder=build_service inputs=("$(declare -f build_image)" samples/compose/index.php) ;;
+    mariadb | gitea) builder=build_service inputs=("$(declare -f build_image conda_create)" "$here/$name-start") ;;
+    dnsmasq) builder=build_service inputs=("$(declare -f build_image)") ;;
     chat) inputs=(samples/chat/{.npmrc,package.json,package-lock.json,server.js}) ;;
     java) inputs=("$here/Greeter.java") ;;
     *) die "there is no sample image '$name'" ;;
