@@ -338,6 +338,7 @@ reads() { prints 'hello from vt' operator vms console "$1" --no-tty -- busybox t
 step_reasons() {
   # R6: every reason that a route of L4 can have for not serving, caused and explained.
   local n target=(--org dev --project net --app shop --env other)
+  operator config set 'edge.shared_ports=["443"]' >/dev/null
   operator routes create --kind tcp_raw --port 8090 --process web --target-port http --ipv4 also "${target[@]}" >/dev/null
   expect_within 30 has_reason :8090 ipv4_not_enabled
   for n in "${edges[@]}"; do start_background "socat-$n" "$n" socat TCP6-LISTEN:8091,fork /dev/null; done

@@ -13,9 +13,12 @@ export const KIND_LABELS: Record<Route['kind'], string> = {
   http_terminate: 'HTTPS',
   tls_passthrough: 'TLS passthrough',
   tcp_raw: 'TCP',
+  udp: 'UDP',
 };
 
-const KINDS = ['http', 'tls_passthrough', 'tcp_raw'] as const;
+const KINDS = ['http', 'tls_passthrough', 'tcp_raw', 'udp'] as const;
+
+const ownsPort = (kind?: string) => kind === 'tcp_raw' || kind === 'udp';
 
 interface Target {
   /** A process type, or the id of a VM. */
@@ -94,10 +97,10 @@ export function CreateRoute({ context }: EnvProps) {
         },
         ...targetFields(targets),
       }}
-      hide={({ kind }) => [kind === 'tcp_raw' && 'hostname', kind !== 'http' && 'path_prefix']}
+      hide={({ kind }) => [ownsPort(kind) && 'hostname', kind !== 'http' && 'path_prefix']}
       command={({ kind, hostname, path_prefix, listen_port, process, targetPort }) => [
         ['vt', 'routes', 'create', '--kind', kind],
-        kind !== 'tcp_raw' && ['--hostname', hostname || 'HOST'],
+        !ownsPort(kind) && ['--hostname', hostname || 'HOST'],
         kind === 'http' && path_prefix && ['--path-prefix', path_prefix],
         ['--port', listen_port || 'PORT', flagsOf(targets, process), '--target-port', targetPort || 'PORT'],
         envFlags(context),
@@ -106,7 +109,7 @@ export function CreateRoute({ context }: EnvProps) {
         const kind = KINDS.find((known) => known === values.kind);
         const body = {
           kind,
-          hostname: kind === 'tcp_raw' ? undefined : values.hostname,
+          hostname: ownsPort(kind) ? undefined : values.hostname,
           path_prefix: (kind === 'http' && values.path_prefix) || undefined,
           listen_port: Number(values.listen_port),
           ...toTarget(values),

@@ -153,6 +153,15 @@ class HttpRequestsTest {
     }
 
     @Test
+    void aPlainRouteReceivesItsChallengesWithoutARedirect() throws Exception {
+        fixture.routes(table -> table.http("rt_plain", "own.test", "", 80, mirror.port()));
+        try (RawHttp client = fixture.plain(IPV4)) {
+            assertThat(client.get("own.test", "/.well-known/acme-challenge/own").body())
+                    .contains("/.well-known/acme-challenge/own", "X-Forwarded-Proto: http\n");
+        }
+    }
+
+    @Test
     void plainPortAnswersChallengesAndRedirectsTheRest() throws Exception {
         fixture.certificates(certificates, new EdgeCertificates.Challenge(HOST, "token", "token.key"));
         for (InetAddress address : List.of(IPV6, IPV4)) {

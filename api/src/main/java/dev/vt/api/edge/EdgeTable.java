@@ -107,18 +107,19 @@ public record EdgeTable(
     /**
      * A route and its backends.
      *
-     * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
-     * @param hostname A-label form; absent for {@code tcp_raw}
+     * @param kind {@code tls_passthrough}, {@code tcp_raw}, {@code udp} or {@code http}
+     * @param hostname A-label form; absent for {@code tcp_raw} and {@code udp}
      * @param proxyProtocol {@code off} or {@code v2}
      * @param proxyTlvs any of {@code authority, unique_id, route_id, crc32c}
      * @param balance {@code round_robin} or {@code least_connections}
      * @param maxConnections the limit of open connections on this edge, if lower than the cluster's; absent: the
      *     cluster's limit
      * @param terminateOnDelete whether open connections are closed when the route is deleted
-     * @param ipv4 the environment's IPv4 address, at which the route is also served; absent: IPv6 only
+     * @param ipv4 the environment's IPv4 address, at which the route is also served
      * @param pathPrefix only for an {@code http} route, such as {@code /api}; absent: every path
      * @param options only for an {@code http} route; absent: none
      * @param backends the ready backends, sorted by instance id
+     * @param sharedIpv4 whether an L4 route is also served on the edge's own IPv4 addresses
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -138,13 +139,26 @@ public record EdgeTable(
             @Nullable String ipv4,
             @Nullable String pathPrefix,
             @Nullable HttpOptions options,
-            List<Backend> backends) {
+            List<Backend> backends,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean sharedIpv4) {
         /** The {@code kind} of a route that the HTTP proxy serves. */
         public static final String HTTP = "http";
+
+        public static final String UDP = "udp";
+
+        /** The {@code listenPort} of an HTTP route without TLS. It stands for the edge's plain port, whatever its number. */
+        public static final int PLAIN_PORT = 80;
 
         public Route {
             proxyTlvs = List.copyOf(proxyTlvs);
             backends = List.copyOf(backends);
+        }
+
+        /** Creates a route without {@code sharedIpv4}. */
+        public Route(String routeId, String orgId, String envId, String kind, @Nullable String hostname, int listenPort, String proxyProtocol, List<String> proxyTlvs, boolean allowNoSni, String balance, @Nullable Integer maxConnections, @Nullable Boolean terminateOnDelete, @Nullable String ipv4, @Nullable String pathPrefix, @Nullable HttpOptions options, List<Backend> backends) {
+            this(routeId, orgId, envId, kind, hostname, listenPort, proxyProtocol, proxyTlvs, allowNoSni, balance, maxConnections, terminateOnDelete, ipv4, pathPrefix, options, backends, false);
         }
 
         /** Creates a route that is served over IPv6 only. */
@@ -179,6 +193,10 @@ public record EdgeTable(
                     null,
                     null,
                     backends);
+        }
+
+        public Route withSharedIpv4(boolean shared) {
+            return new Route(routeId, orgId, envId, kind, hostname, listenPort, proxyProtocol, proxyTlvs, allowNoSni, balance, maxConnections, terminateOnDelete, ipv4, pathPrefix, options, backends, shared);
         }
     }
 

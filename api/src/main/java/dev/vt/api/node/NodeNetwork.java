@@ -356,7 +356,18 @@ public record NodeNetwork(
      * @param proxied whether the route sends PROXY protocol v2, in which case only edges may connect
      */
     @JsonNaming(SnakeCaseStrategy.class)
-    public record RoutedPort(String address, int port, boolean proxied) {}
+    public record RoutedPort(
+            String address,
+            int port,
+            boolean proxied,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean udp) {
+        /** A TCP port. */
+        public RoutedPort(String address, int port, boolean proxied) {
+            this(address, port, proxied, false);
+        }
+    }
 
     /** Allows the instances of one environment to connect to a TCP port of another's. */
     @JsonNaming(SnakeCaseStrategy.class)

@@ -13,12 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks for host firewall rules that the operator has to change. The agent handles Docker's and ufw's forwarding. */
 final class FirewallChecks {
     private static final String NAME = "firewall";
     private static final List<String> PORTS =
             List.of("80/tcp", "443/tcp", "8440/tcp", "8441/tcp", "7403:7404/udp", "7410/tcp", "51820/udp");
+    private static final Pattern EDGE_SOCKET = Pattern.compile("^(tcp|udp) +\\S+ +\\d+ +\\d+ +(?!127\\.|\\[::1]|\\[::ffff:127\\.)\\S+:(\\d+) .*/vt-edge\\.service", Pattern.MULTILINE);
     private static final Path PROGRAMS = Path.of("/usr/sbin");
     private static final int TIMEOUT_SECONDS = 20;
 
@@ -34,7 +36,7 @@ final class FirewallChecks {
         try {
             HostFirewalls.conflicts(run).forEach(found -> checks.add(Check.fail(NAME, found.cause(), found.fix())));
             if (hasUfw) {
-                checks.addAll(ufw(run.apply(List.of("ufw", "status", "verbose"))));
+                checks.addAll(ufw(run.apply(List.of("ufw", "status", "verbose")), edgePorts(run)));
             }
         } catch (UncheckedIOException e) {
             checks.add(
@@ -43,12 +45,22 @@ final class FirewallChecks {
         return checks.isEmpty() ? List.of(Check.ok(NAME, "no conflicting nftables or ufw rules found")) : checks;
     }
 
-    private static List<Check> ufw(String status) {
+    /** Returns the ports on which the edge listens outside loopback, which include those of TCP and UDP routes. */
+    private static List<String> edgePorts(Function<List<String>, String> run) {
+        try {
+            return EDGE_SOCKET.matcher(run.apply(List.of("ss", "-Hlntu", "--cgroup"))).results()
+                    .map(socket -> socket.group(2) + "/" + socket.group(1)).toList();
+        } catch (UncheckedIOException withoutSs) {
+            return List.of();
+        }
+    }
+
+    private static List<Check> ufw(String status, List<String> edgePorts) {
         if (!status.contains("Status: active") || status.contains("allow (incoming)")) {
             return List.of();
         }
         List<String> closed =
-                PORTS.stream().filter(port -> !allows(status, port)).toList();
+                Stream.concat(PORTS.stream(), edgePorts.stream()).distinct().filter(port -> !allows(status, port)).toList();
         if (closed.isEmpty()) {
             return List.of();
         }

@@ -5,6 +5,7 @@ import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lists the URLs of an environment's HTTP routes, each with the reason it is not being served yet, if any. */
 public final class RouteUrls {
@@ -25,9 +26,17 @@ public final class RouteUrls {
 
     public static List<Receipt.Url> of(List<Doc> endpoints) {
         return endpoints.stream()
-                .filter(endpoint -> !endpoint.str("url").isEmpty())
-                .map(endpoint -> new Receipt.Url(endpoint.str("url"), note(endpoint)))
-                .toList();
+                .flatMap(RouteUrls::url).toList();
+    }
+
+    /** A route without a URL is listed only if IPv4 clients cannot reach it. */
+    private static Stream<Receipt.Url> url(Doc endpoint) {
+        if (!endpoint.str("url").isEmpty()) {
+            return Stream.of(new Receipt.Url(endpoint.str("url"), note(endpoint)));
+        }
+        return endpoint.str("reason_code").equals("ipv4_not_enabled")
+                ? Stream.of(new Receipt.Url(endpoint.str("hostname") + ":" + endpoint.str("listen_port"), endpoint.str("detail")))
+                : Stream.empty();
     }
 
     /** Returns why the endpoint is not being served; empty if it is. */

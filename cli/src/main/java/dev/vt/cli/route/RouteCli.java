@@ -116,9 +116,9 @@ public final class RouteCli implements ResourceProvider {
         return (vmId.isEmpty() ? route.str("target.process_type") : vmId) + ":" + route.str("target.port");
     }
 
-    /** Returns a route's names: {@code HOST} and {@code HOST:PORT} with any path prefix, or {@code :PORT} and {@code *:PORT}. */
+    /** Returns a route's names: {@code HOST} and {@code HOST:PORT} with any path prefix, or {@code :PORT} and {@code *:PORT} with any {@code /udp}. */
     private static List<String> addresses(Doc route) {
-        String port = ":" + route.str("listen_port");
+        String port = ":" + route.str("listen_port") + (route.str("kind").equals("udp") ? "/udp" : "");
         String hostname = route.str("hostname");
         String path = route.str("path_prefix");
         return hostname.isEmpty() ? List.of(port, "*" + port) : List.of(hostname + path, hostname + port + path);

@@ -95,7 +95,7 @@ final class RouteCommands {
                 names = "--kind",
                 paramLabel = "KIND",
                 description =
-                        "Route kind: http (HTTPS with a managed certificate), tls_passthrough (by hostname) or tcp_raw (by port) (default: tls_passthrough)",
+                        "Route kind: http (HTTPS with a managed certificate), tls_passthrough (by hostname), or tcp_raw or udp (by port) (default: tls_passthrough)",
                 defaultValue = "tls_passthrough")
         private String kind;
 

@@ -43,9 +43,16 @@ class FirewallChecksTest {
                 51820/tcp                  ALLOW IN    Anywhere
                 """;
 
-        assertThat(FirewallChecks.all(argv -> argv.contains("ufw") ? status : "{}", true))
+        String sockets = """
+                udp UNCONN 0 0 192.0.2.1:5353 0.0.0.0:* cgroup:/system.slice/vt-edge.service
+                tcp LISTEN 0 4096 [::]:443 [::]:* cgroup:/system.slice/vt-edge.service
+                tcp LISTEN 0 50 [::1]:9090 [::]:* cgroup:/system.slice/vt-edge.service
+                tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* cgroup:/system.slice/ssh.service
+                """;
+
+        assertThat(FirewallChecks.all(argv -> argv.contains("ufw") ? status : argv.contains("ss") ? sockets : "{}", true))
                 .extracting(Check::fix)
-                .containsExactly("ufw allow 8441/tcp && ufw allow 7410/tcp && ufw allow 51820/udp");
+                .containsExactly("ufw allow 8441/tcp && ufw allow 7410/tcp && ufw allow 51820/udp && ufw allow 5353/udp");
     }
 
     @Test

@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
 record EdgeTableSource(StateReader state, SleepPools sleepPools) implements Sources.RouteBackends {
     @Override
     public Sources.EdgeContent current() {
-        return state.read(handle ->
-                new Sources.EdgeContent(settings(ConfigWatch.asOf(handle).edge()), routes(handle)));
+        return state.read(handle -> {
+EdgeSection edge = ConfigWatch.asOf(handle).edge();
+return new Sources.EdgeContent(settings(edge), routes(handle, edge));
+});
     }
 
     /** Leaves out routes whose hostname is not verified yet. */
-    private List<EdgeTable.Route> routes(Handle handle) {
+    private List<EdgeTable.Route> routes(Handle handle, EdgeSection edge) {
         Map<String, List<Backends.Backend>> backends = RouteBackends.byRoute(handle);
         Set<String> sleepers = sleepPools.instanceIds(handle);
         Map<String, String> ipv4 = Ipv4Addresses.byEnv(handle);
@@ -44,7 +46,7 @@ record EdgeTableSource(StateReader state, SleepPools sleepPools) implements Sour
                         ipv4.get(Objects.requireNonNull(route.row().envId())),
                         backends.getOrDefault(route.id(), List.of()),
                         sleepers,
-                        regions)));
+                        regions).withSharedIpv4(route.usesSharedIpv4(edge.sharedPorts()))));
         // The order that edges use, independent of the database collation.
         routes.sort(Comparator.comparing(EdgeTable.Route::routeId));
         return routes;

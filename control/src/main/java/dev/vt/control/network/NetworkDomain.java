@@ -57,7 +57,7 @@ public final class NetworkDomain {
         this.compute = compute;
         StateReader state = context.state();
         this.ipv4 = new Ipv4Addresses(state);
-        this.routes = new Routes(state, () -> cluster.config.get().edge(), ipv4);
+        this.routes = new Routes(state, () -> cluster.config.get(), ipv4);
         this.networks = new NodeNetworks(
                 state, cluster.clusters, cluster.servers, compute.placement.members(), names, this::config);
         this.watch = new NetworkWatch(state, fleet.nodes, fleet.heartbeats, ipv4, this::config, context.clock());

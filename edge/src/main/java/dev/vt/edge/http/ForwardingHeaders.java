@@ -1,5 +1,6 @@
 package dev.vt.edge.http;
 
+import dev.vt.api.edge.EdgeTable;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;
@@ -24,6 +25,7 @@ final class ForwardingHeaders {
     private static final AsciiString PORT = AsciiString.cached("X-Forwarded-Port");
     private static final AsciiString REAL_IP = AsciiString.cached("X-Real-IP");
     private static final AsciiString HTTPS = AsciiString.cached("https");
+    private static final AsciiString HTTP = AsciiString.cached("http");
 
     private static final String UNTRUSTED_PREFIX = "x-forwarded";
     /** Frameworks read {@code Client-IP} as the client's address; CGI turns {@code Proxy} into {@code HTTP_PROXY}. */
@@ -32,6 +34,7 @@ final class ForwardingHeaders {
 
     private final AsciiString address;
     private final AsciiString port;
+    private final AsciiString scheme;
     private final String node;
     /** Nearly all requests of a connection have the same host. */
     private String lastAuthority = "";
@@ -41,6 +44,7 @@ final class ForwardingHeaders {
     ForwardingHeaders(InetAddress client, int port) {
         this.address = new AsciiString(NetUtil.toAddressString(client));
         this.port = new AsciiString(Integer.toString(port));
+        this.scheme = port == EdgeTable.Route.PLAIN_PORT ? HTTP : HTTPS;
         this.node = client instanceof Inet6Address ? "\"[" + address + "]\"" : address.toString();
     }
 
@@ -49,10 +53,10 @@ final class ForwardingHeaders {
         removeUntrusted(headers);
         if (!authority.equals(lastAuthority)) {
             lastAuthority = authority;
-            lastForwarded = new AsciiString("for=" + node + ";host=\"" + authority + "\";proto=https");
+            lastForwarded = new AsciiString("for=" + node + ";host=\"" + authority + "\";proto=" + scheme);
         }
         headers.add(FOR, address)
-                .add(PROTO, HTTPS)
+                .add(PROTO, scheme)
                 .add(HOST, authority)
                 .add(PORT, port)
                 .add(REAL_IP, address)

@@ -1,5 +1,6 @@
 package dev.vt.edge.http;
 
+import dev.vt.api.edge.EdgeTable;
 import dev.vt.edge.table.HttpOptions;
 import dev.vt.edge.table.Route;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -99,6 +100,9 @@ final class RequestRouter {
     }
 
     private static Decision plain(RequestTarget target, Visitor visitor, ProxyState state) {
+        if (state.table().http().serves(EdgeTable.Route.PLAIN_PORT, target.hostname())) {
+            return route(target, EdgeTable.Route.PLAIN_PORT, state);
+        }
         int port = state.table().http().httpsPort(target.hostname());
         if (port == 0) {
             return new Refuse(target, ProxyError.NO_ROUTE);

@@ -1,5 +1,6 @@
 package dev.vt.edge.plane;
 
+import dev.vt.api.edge.EdgeTable;
 import dev.vt.edge.relay.Relay;
 import dev.vt.edge.supervisor.HttpStatus;
 import dev.vt.edge.table.Route;
@@ -24,12 +25,12 @@ public enum RouteCondition {
     }
 
     /** The state of listeners and of the HTTP proxy at one moment. */
-    public record Facts(boolean held, Set<Integer> failedPorts, Set<Integer> failedHttpPorts, HttpStatus http) {
+    public record Facts(boolean held, Set<String> unboundRoutes, Set<Integer> failedHttpPorts, HttpStatus http) {
         public static Facts of(Relay relay, HttpStatus http) {
             Set<Integer> failedHttpPorts = relay.table().http().ports().stream()
-                    .filter(relay::isHttpPortFailed)
+                    .filter(port -> relay.isHttpPortFailed(port == EdgeTable.Route.PLAIN_PORT ? relay.table().plainPort() : port))
                     .collect(Collectors.toUnmodifiableSet());
-            return new Facts(relay.isHeld(), relay.failedPorts(), failedHttpPorts, http);
+            return new Facts(relay.isHeld(), relay.unboundRoutes(), failedHttpPorts, http);
         }
     }
 
@@ -38,7 +39,7 @@ public enum RouteCondition {
             return STARTING;
         }
         if (route.kind() != Route.Kind.HTTP) {
-            return facts.failedPorts().contains(route.port()) ? BIND_FAILED : BOUND;
+            return facts.unboundRoutes().contains(route.id()) ? BIND_FAILED : BOUND;
         }
         if (facts.failedHttpPorts().contains(route.port())) {
             return BIND_FAILED;

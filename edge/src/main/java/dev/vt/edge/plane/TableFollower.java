@@ -205,6 +205,7 @@ public final class TableFollower implements AutoCloseable {
                             .setTakesChanges(true)
                             .setServesHttp(true)
                             .setTakesHttpOptions(true)
+.setServesSharedPorts(true)
                             .setTakesPings(true)
                             .setTakesServers(true))
                     .build());

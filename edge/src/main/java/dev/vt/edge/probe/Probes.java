@@ -49,7 +49,7 @@ final class Probes {
 
     static Map<BackendState, Target> targets(RoutingTable table) {
         Map<BackendState, Target> targets = new HashMap<>();
-        table.routes().forEach(route -> {
+        table.tcpRoutes().forEach(route -> {
             for (Backend backend : route.backends()) {
                 if (!backend.sleeps()) {
                     targets.merge(backend.state(), target(route, backend), (a, b) -> a.proxied() ? a : b);

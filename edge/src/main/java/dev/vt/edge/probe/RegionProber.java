@@ -60,7 +60,7 @@ final class RegionProber implements AutoCloseable {
 
     private static Map<String, List<Target>> targets(RoutingTable table) {
         Map<String, List<Target>> found = new HashMap<>();
-        table.routes()
+        table.tcpRoutes()
                 .filter(route -> route.regions().stream()
                                 .filter(group -> group.region().isRemote())
                                 .count()

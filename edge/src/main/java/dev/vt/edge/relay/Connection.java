@@ -117,6 +117,7 @@ final class Connection {
     void begin() throws ErrnoException {
         switch (table) {
             case PortTable.Tcp tcp -> routed(tcp.route(), 0);
+            case PortTable.Udp ignored -> throw new IllegalStateException("a UDP port has no connections");
             case PortTable.PlainHttp ignored -> awaitHttpProxy();
             case PortTable.Tls ignored -> {
                 preface.expectHello();

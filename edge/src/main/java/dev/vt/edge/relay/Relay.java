@@ -58,6 +58,8 @@ public final class Relay implements AutoCloseable {
     /** Used to open listeners. Guarded by this object's lock. */
     private final StreamSockets sockets = new StreamSockets();
 
+    private final UdpRelay udp;
+
     private boolean draining;
     private boolean suspended;
     private boolean held;
@@ -69,6 +71,7 @@ public final class Relay implements AutoCloseable {
 
     public Relay(RelaySettings settings, ConnectionObserver observer, ChallengeFiles challenges) throws ErrnoException {
         this.local = settings;
+        this.udp = new UdpRelay(() -> this.settings, observer, UdpRelay.Bounds.STANDARD);
         this.settings = settings;
         this.limiter =
                 new ClientLimiter(settings.limits().client(), settings.limits().clientPerSecond());
@@ -111,6 +114,7 @@ public final class Relay implements AutoCloseable {
             }
         }
         failed.keySet().retainAll(next.endpoints());
+        udp.serve(suspended || held ? RoutingTable.EMPTY : next);
         return failedPorts();
     }
 
@@ -191,6 +195,7 @@ public final class Relay implements AutoCloseable {
         suspended = true;
         new HashSet<>(listening.keySet()).forEach(this::unlisten);
         failed.clear();
+        udp.serve(RoutingTable.EMPTY);
     }
 
     /** Reopens the listeners of the active table. */
@@ -305,6 +310,17 @@ public final class Relay implements AutoCloseable {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Returns the ids of the L4 routes whose port could not be bound on one of the edge's own addresses. */
+    public synchronized Set<String> unboundRoutes() {
+        Set<String> ids = new HashSet<>(udp.unboundRoutes());
+        for (Endpoint endpoint : failed.keySet()) {
+            if ((endpoint.isShared() || endpoint.isSharedIpv4()) && table.at(endpoint) instanceof PortTable port) {
+                port.byName().routes().forEach(route -> ids.add(route.id()));
+            }
+        }
+        return ids;
+    }
+
     public int openConnections() {
         return open.get();
     }
@@ -340,6 +356,7 @@ public final class Relay implements AutoCloseable {
     public List<InetSocketAddress> stopListening() throws InterruptedException {
         synchronized (this) {
             draining = true;
+            udp.serve(RoutingTable.EMPTY);
             listening.forEach((endpoint, fd) -> {
                 try {
                     sockets.steerTo(fd, loops.size());
@@ -368,6 +385,7 @@ public final class Relay implements AutoCloseable {
 
     @Override
     public void close() {
+        udp.close();
         loops.forEach(EventLoop::stop);
         boolean interrupted = false;
         for (Thread thread : threads) {

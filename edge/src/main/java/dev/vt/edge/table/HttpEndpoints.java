@@ -1,5 +1,6 @@
 package dev.vt.edge.table;
 
+import dev.vt.api.edge.EdgeTable;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +15,9 @@ final class HttpEndpoints {
         }
         Map<Endpoint, PortTable> all = new HashMap<>(l4);
         for (int port : http.ports()) {
-            add(all, new PortTable.Tls(port, RouteNames.NONE, Optional.empty()));
+            if (port != EdgeTable.Route.PLAIN_PORT) {
+add(all, new PortTable.Tls(port, RouteNames.NONE, Optional.empty()));
+}
         }
         add(all, new PortTable.PlainHttp(plainPort));
         return all;

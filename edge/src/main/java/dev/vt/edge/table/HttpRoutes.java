@@ -1,5 +1,6 @@
 package dev.vt.edge.table;
 
+import dev.vt.api.edge.EdgeTable;
 import dev.vt.kernel.Hostname;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,7 +67,7 @@ public final class HttpRoutes {
         return byPort.isEmpty();
     }
 
-    /** The HTTPS ports. */
+    /** The HTTPS ports, and {@link EdgeTable.Route#PLAIN_PORT} if a route has it. */
     public Set<Integer> ports() {
         return Set.copyOf(byPort.keySet());
     }
@@ -89,7 +90,7 @@ public final class HttpRoutes {
             return STANDARD_PORT;
         }
         return byPort.keySet().stream()
-                .filter(port -> serves(port, hostname))
+                .filter(port -> port != EdgeTable.Route.PLAIN_PORT && serves(port, hostname))
                 .min(Comparator.naturalOrder())
                 .orElse(0);
     }

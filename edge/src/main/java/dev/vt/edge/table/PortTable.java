@@ -29,4 +29,7 @@ public sealed interface PortTable {
             this(port, route, RouteNames.only(route));
         }
     }
+
+    /** A UDP port, which one route owns. */
+    record Udp(int port, Route route, RouteNames byName) implements PortTable {}
 }

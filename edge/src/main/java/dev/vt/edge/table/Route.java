@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * One route in a compiled table.
  *
- * @param hostname empty for raw TCP
+ * @param hostname empty for raw TCP and UDP
  * @param pathPrefix the prefix of an HTTP route, without a trailing slash; empty for all paths
  * @param proxyV2 whether backends receive a PROXY header
  * @param tlvs the optional fields of that header
@@ -42,6 +42,7 @@ public record Route(
     public enum Kind {
         TLS_PASSTHROUGH,
         TCP_RAW,
+        UDP,
         HTTP
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,9 +51,9 @@ public record RoutingTable(
         return ports.get(endpoint);
     }
 
-    /** Returns the endpoints to listen on, sorted. */
+    /** Returns the TCP endpoints to listen on, sorted. */
     public SortedSet<Endpoint> endpoints() {
-        return new TreeSet<>(ports.keySet());
+        return ports.keySet().stream().filter(endpoint -> !endpoint.udp()).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The port that answers ACME challenges and redirects to HTTPS. */
@@ -106,6 +107,11 @@ public record RoutingTable(
 
     public Stream<Route> routes() {
         return http.isEmpty() ? l4Routes() : Stream.concat(l4Routes(), http.routes());
+    }
+
+    /** Returns the routes whose backends can be probed by connecting. */
+    public Stream<Route> tcpRoutes() {
+        return routes().filter(route -> route.kind() != Route.Kind.UDP);
     }
 
     public Stream<Route> l4Routes() {

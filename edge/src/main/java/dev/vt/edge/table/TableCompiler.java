@@ -198,7 +198,10 @@ public final class TableCompiler {
         if (first.kind() == Route.Kind.TCP_RAW) {
             return new PortTable.Tcp(endpoint.port(), first);
         }
-        boolean takesAll = byName.size() == 1 && first.allowNoSni();
+        if (first.kind() == Route.Kind.UDP) {
+return new PortTable.Udp(endpoint.port(), first, byName);
+}
+boolean takesAll = byName.size() == 1 && first.allowNoSni();
         return new PortTable.Tls(endpoint.port(), byName, takesAll ? Optional.of(first) : Optional.empty());
     }
 
@@ -207,22 +210,28 @@ public final class TableCompiler {
         if (source.kind().equals(HTTP)) {
             return List.of();
         }
-        Endpoint shared = Endpoint.shared(source.listenPort());
-        String ipv4 = source.ipv4();
-        if (ipv4 == null) {
-            return List.of(shared);
+        List<Endpoint> all = new ArrayList<>(List.of(Endpoint.shared(source.listenPort())));
+        if (source.sharedIpv4()) {
+            all.add(Endpoint.sharedIpv4(source.listenPort()));
         }
+        if (source.ipv4() instanceof String ipv4) {
         if (!(literal(ipv4) instanceof Inet4Address address) || address.isAnyLocalAddress()) {
             throw invalid(source, "ipv4");
         }
-        return List.of(shared, new Endpoint(source.listenPort(), ipv4));
+        all.add(new Endpoint(source.listenPort(), ipv4));
+        }
+        if (source.kind().equals(EdgeTable.Route.UDP)) {
+            all.replaceAll(Endpoint::overUdp);
+        }
+        return List.copyOf(all);
     }
 
     private Route route(EdgeTable.Route route) {
         Route.Kind kind = switch (route.kind()) {
             case "tls_passthrough" -> Route.Kind.TLS_PASSTHROUGH;
             case "tcp_raw" -> Route.Kind.TCP_RAW;
-            case HTTP -> Route.Kind.HTTP;
+            case EdgeTable.Route.UDP -> Route.Kind.UDP;
+case HTTP -> Route.Kind.HTTP;
             default -> throw invalid(route, "kind");
         };
         if (route.listenPort() < 1 || route.listenPort() > 65535) {
@@ -233,7 +242,7 @@ public final class TableCompiler {
             case "v2" -> true;
             default -> throw invalid(route, "proxy_protocol");
         };
-        if (proxyV2 && kind == Route.Kind.HTTP) {
+        if (proxyV2 && (kind == Route.Kind.HTTP || kind == Route.Kind.UDP)) {
             throw invalid(route, "proxy_protocol");
         }
         Set<ProxyTlv> tlvs = EnumSet.noneOf(ProxyTlv.class);
@@ -288,7 +297,7 @@ public final class TableCompiler {
     /** Servers send normalized names; any other name could never match. */
     private static String hostname(EdgeTable.Route route, Route.Kind kind) {
         @Nullable String name = route.hostname();
-        if (kind == Route.Kind.TCP_RAW) {
+        if (kind == Route.Kind.TCP_RAW || kind == Route.Kind.UDP) {
             return "";
         }
         String domain = name != null && kind == Route.Kind.HTTP ? Hostname.withoutWildcard(name) : name;

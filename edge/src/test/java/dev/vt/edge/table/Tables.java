@@ -120,6 +120,15 @@ public final class Tables {
                 last.backends()));
     }
 
+    public Tables udp(String id, int port, Integer... backends) {
+        return route(id, "udp", "", port, "off", List.of(), false, "round_robin", backends);
+    }
+
+    /** Serves the last added route on the edge's own IPv4 addresses too. */
+    public Tables sharedIpv4() {
+        return add(routes.removeLast().withSharedIpv4(true));
+    }
+
     /** Serves the last added route on a dedicated IPv4 address too. */
     public Tables at(String ipv4) {
         EdgeTable.Route last = routes.removeLast();

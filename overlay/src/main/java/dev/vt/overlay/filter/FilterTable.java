@@ -66,7 +66,8 @@ public final class FilterTable {
         Arrays.stream(Rule.values())
                 .filter(Predicate.not(Rule::allows))
                 .forEach(rule -> out.block("counter " + rule.code(), List.of()));
-        out.set("routed", "ipv6_addr . inet_service", ports(port -> true));
+        out.set("routed", "ipv6_addr . inet_service", ports(port -> !port.udp()));
+        out.set("routed_udp", "ipv6_addr . inet_service", ports(RoutedPort::udp));
         out.set("proxied", "ipv6_addr . inet_service", ports(RoutedPort::proxied));
         underlay(servers);
         out.set("members4", "ipv4_addr", input.members().all().values());
@@ -79,7 +80,7 @@ public final class FilterTable {
         }
         verdicts("to", input::ipv6);
         verdicts("from", input::ipv6Sources);
-        out.chain("from_host", List.of("ip6 daddr . tcp dport @routed accept", drop(Rule.UNROUTED_PORT)));
+        out.chain("from_host", List.of("ip6 daddr . tcp dport @routed accept", "ip6 daddr . udp dport @routed_udp accept", drop(Rule.UNROUTED_PORT)));
         limits();
         new EgressRules(input, out).write();
         out.chain("forward_ipv4", forwardIpv4());

@@ -55,7 +55,9 @@ public final class Paths {
         }
         for (RoutedPort port : network.routedPorts()) {
             Target target = new Target(Ipv6Prefix.parse(port.address()), port.port());
-            routed.add(target);
+            if (!port.udp()) {
+                routed.add(target);
+            }
             if (port.proxied()) {
                 proxied.add(target);
             }

@@ -2,6 +2,7 @@ package dev.vt.control.cluster.config;
 
 import dev.vt.control.cluster.config.ConfigSchema.Violation;
 import dev.vt.control.cluster.config.section.AcmeSection;
+import dev.vt.control.cluster.config.section.PortRange;
 import dev.vt.kernel.AddressBlock;
 import dev.vt.kernel.Hostname;
 import java.io.ByteArrayInputStream;
@@ -27,6 +28,11 @@ final class HttpsRules {
                 "edge.app_domain",
                 "must be a domain in lower case, such as apps.example.com, without a wildcard or a trailing dot");
         check(out, config.edge().httpPort() != 443, "edge.http_port", "must not be 443, which is for TLS");
+        check(
+                out,
+                config.edge().sharedPorts().stream().map(PortRange::parse).allMatch(PortRange::isValid),
+                "edge.shared_ports",
+                "must be ports or ascending ranges from 1 to 65535, such as 53 or 1024-65535");
         check(
                 out,
                 config.edge().trustedProxies().stream()

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The main port of a process, and whether start-up waits for its ports. Pure.
  *
- * @param main the value of {@code PORT}; null if the process declares no port
+ * @param main the value of {@code PORT}; null if the process declares no TCP port
  * @param awaited whether readiness waits for the ports when there is no health check. It does not for releases stored
  *     before that rule existed: they may declare a port and never listen, and their replacement instances must still
  *     become ready.
@@ -28,12 +28,13 @@ record ProcessPorts(
     static ProcessPorts of(Manifest manifest, EffectiveManifest effective, ProcessSpec process) {
         Optional<Integer> first = manifest.firstPort(process.name());
         List<Integer> declared = Stream.concat(
-                        first.stream(), process.ports().stream().map(ProcessSpec.Port::internal))
+                        first.stream(), process.ports().stream().filter(port -> !port.udp()).map(ProcessSpec.Port::internal))
                 .toList();
         List<Integer> routed =
                 Objects.requireNonNullElse(effective.routes(), List.<EffectiveManifest.RouteSpec>of()).stream()
                         .filter(route -> route.process().equals(process.name()))
-                        .map(EffectiveManifest.RouteSpec::port)
+                        .filter(route -> !route.kind().equals("udp"))
+.map(EffectiveManifest.RouteSpec::port)
                         .toList();
         Optional<Integer> main = declared.stream()
                 .filter(routed::contains)

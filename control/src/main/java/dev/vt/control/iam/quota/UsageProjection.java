@@ -149,7 +149,7 @@ final class UsageProjection implements Projection {
                 if (payload.has("hostname")) {
                     out.put(Dimension.MAX_HOSTNAMES, 1L);
                 }
-                if (payload.path("kind").asText().equals("tcp_raw")) {
+                if (Set.of("tcp_raw", "udp").contains(payload.path("kind").asText())) {
                     out.put(Dimension.MAX_PUBLIC_PORTS, 1L);
                 }
             }

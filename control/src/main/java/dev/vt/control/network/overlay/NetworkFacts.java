@@ -116,5 +116,5 @@ record NetworkFacts(
     }
 
     /** @param proxied the route injects PROXY protocol v2 */
-    record Target(String envId, String processType, int port, boolean proxied) {}
+    record Target(String envId, String processType, int port, boolean proxied, boolean udp) {}
 }

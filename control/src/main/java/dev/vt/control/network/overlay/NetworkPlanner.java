@@ -220,7 +220,7 @@ final class NetworkPlanner {
 
     private static List<RoutedPort> routedPorts(NetworkFacts facts) {
         Map<RoutedPort, Boolean> proxied =
-                new TreeMap<>(Comparator.comparing(RoutedPort::address).thenComparingInt(RoutedPort::port));
+                new TreeMap<>(Comparator.comparing(RoutedPort::address).thenComparingInt(RoutedPort::port).thenComparing(RoutedPort::udp));
         for (NetworkFacts.Target target : facts.targets()) {
             for (Placed instance : facts.instances()) {
                 if (instance.envId().equals(target.envId())
@@ -228,7 +228,7 @@ final class NetworkPlanner {
                     // One route that injects the PROXY header is enough to restrict the port; otherwise the workload
                     // would trust forged headers.
                     proxied.merge(
-                            new RoutedPort(instance.address(), target.port(), false),
+                            new RoutedPort(instance.address(), target.port(), false, target.udp()),
                             target.proxied(),
                             Boolean::logicalOr);
                 }
@@ -236,7 +236,7 @@ final class NetworkPlanner {
         }
         return proxied.entrySet().stream()
                 .map(each ->
-                        new RoutedPort(each.getKey().address(), each.getKey().port(), each.getValue()))
+                        new RoutedPort(each.getKey().address(), each.getKey().port(), each.getValue(), each.getKey().udp()))
                 .toList();
     }
 }

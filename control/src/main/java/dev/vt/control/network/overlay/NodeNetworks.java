@@ -263,7 +263,7 @@ public final class NodeNetworks implements Sources.Networks {
                                 VMS.envId(),
                                 vm.name(),
                                 route.target().port(),
-                                route.proxyProtocol().equals("v2"))));
+                                route.proxyProtocol().equals("v2"), route.udp())));
     }
 
     private static NetworkFacts.Target target(Route route) {
@@ -272,7 +272,7 @@ public final class NodeNetworks implements Sources.Networks {
                 Objects.requireNonNull(route.row().envId()),
                 definition.target().processType(),
                 definition.target().port(),
-                definition.proxyProtocol().equals("v2"));
+                definition.proxyProtocol().equals("v2"), definition.udp());
     }
 
     private static List<String> edgeAddresses(Handle handle) {

@@ -1,6 +1,7 @@
 package dev.vt.control.network.route;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.cluster.config.section.PortRange;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.json.Schema.Doc;
 import dev.vt.control.framework.json.Schema.OneOf;
@@ -16,6 +17,7 @@ import dev.vt.kernel.Hostname;
 import dev.vt.kernel.Json;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +25,13 @@ import org.jspecify.annotations.Nullable;
  * A route as it is stored in the view.
  *
  * @param challenge the value that must appear in the DNS before the route is served; null if none is awaited
+ * @param sharedIpv4 whether an L4 route uses the edges' IPv4 addresses by default. Routes from before feature level 6 do not, so that an
+ *     upgrade exposes no port
  */
 public record Route(
         AggregateRow row,
         RouteDefinition definition,
-        @Nullable String challenge) implements Resource {
+        @Nullable String challenge, boolean sharedIpv4) implements Resource {
     static final ResourceType<Route> TYPE = new ResourceType<>(
             "route",
             "rt",
@@ -46,7 +50,8 @@ public record Route(
                             "backend_expects_proxy_protocol boolean NOT NULL",
                             "proxy_tlvs text COLLATE \"C\" NOT NULL",
                             "ipv4 text COLLATE \"C\" NOT NULL",
-                            "allow_no_sni boolean NOT NULL",
+                            "shared_ipv4 boolean NOT NULL",
+"allow_no_sni boolean NOT NULL",
                             "balance text COLLATE \"C\" NOT NULL",
                             "max_connections integer NOT NULL",
                             "terminate_on_delete boolean NOT NULL",
@@ -82,7 +87,12 @@ public record Route(
                         row.getString("managed_by"),
                         row.getString("path_prefix"),
                         options == null ? null : RecordJson.read(Json.parse(options), HttpOptions.class)),
-                row.getString("challenge"));
+                row.getString("challenge"), row.getBoolean("shared_ipv4"));
+    }
+
+    /** Whether this is an L4 route that the edges serve on their own IPv4 addresses. */
+    public boolean usesSharedIpv4(List<String> sharedPorts) {
+        return (sharedIpv4 || !definition.ipv4().equals("off")) && PortRange.anyContains(sharedPorts, definition.listenPort());
     }
 
     /** Returns the name of the TXT record that proves control of a hostname. */

@@ -22,23 +22,18 @@ final class RouteDecider {
      * @param ipv4Enabled whether the environment has the IPv4 add-on
      * @param hostnameTaken whether the views show that the hostname cannot be shared with its users, or that it is reserved for
      *     another org. The claim in the batch is authoritative; this only reports the conflict ahead of other problems
-     * @param deniedPorts the ports that the operator denies
-     * @param httpPort the port on which edges accept plain HTTP
+     * @param sharesIpv4 whether all servers know that L4 routes can share the edges' IPv4 addresses
      * @param challenge the value that must appear in the DNS before the hostname is served; null if none
      */
     record Facts(
             @Nullable Set<Integer> declaredPorts,
             boolean ipv4Enabled,
             boolean hostnameTaken,
-            Set<Integer> deniedPorts,
-            int httpPort,
+            PortPolicy ports,
+            boolean sharesIpv4,
             @Nullable String challenge) {
-        Facts {
-            deniedPorts = Set.copyOf(deniedPorts);
-        }
-
         Facts(@Nullable Set<Integer> declaredPorts, boolean ipv4Enabled) {
-            this(declaredPorts, ipv4Enabled, false, Set.of(), PortPolicy.HTTP, null);
+            this(declaredPorts, ipv4Enabled, false, PortPolicy.BUILT_IN, false, null);
         }
     }
 
@@ -51,7 +46,7 @@ final class RouteDecider {
                 yield switch (state) {
                     case RouteState.Absent() ->
                         problem == null
-                                ? Decision.accept(new RouteEvent.Created(definition, facts.challenge()))
+                                ? Decision.accept(new RouteEvent.Created(definition, facts.challenge(), facts.sharesIpv4() && !definition.http()))
                                 : Decision.refuse(problem);
                     case RouteState.Pending pending ->
                         Decision.refuse(ErrorCode.INVALID_STATE, "the route already exists");
@@ -108,7 +103,7 @@ final class RouteDecider {
         if (facts.hostnameTaken() && route.hostname() != null) {
             return hostnameTaken(route.hostname());
         }
-        Problem denied = PortPolicy.problem(route, facts.deniedPorts(), facts.httpPort());
+        Problem denied = facts.ports().problem(route);
         if (denied != null) {
             return denied;
         }
@@ -123,8 +118,11 @@ final class RouteDecider {
         if (!declared.contains(route.target().port())) {
             return Problem.of(
                     ErrorCode.BACKEND_PORT_UNDECLARED,
-                    "process " + route.target().processType() + " declares no port "
+                    "process " + route.target().processType() + " declares no " + (route.udp() ? "UDP port " : "port ")
                             + route.target().port());
+        }
+        if (route.udp() && (route.proxyProtocol().equals("v2") || route.allowNoSni())) {
+            return Problem.of(ErrorCode.INVALID_ARGUMENT, "proxy_protocol and allow_no_sni do not apply to udp routes");
         }
         if (route.proxyProtocol().equals("v2") && !route.backendExpectsProxyProtocol()) {
             return Problem.of(

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a route.
  *
- * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
- * @param hostname normalized; null only for {@code tcp_raw}
+ * @param kind {@code tls_passthrough}, {@code tcp_raw}, {@code udp} or {@code http}
+ * @param hostname normalized; null only for {@code tcp_raw} and {@code udp}
  * @param listenPort the port on the edge
  * @param target where connections are forwarded
  * @param proxyProtocol {@code off} or {@code v2}
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param options only for an {@code http} route; null if all are off
  */
 public record RouteDefinition(
-        @OneOf({TLS, RAW, HTTP}) String kind,
+        @OneOf({TLS, RAW, HTTP, UDP}) String kind,
         @Text(min = 3, max = 253) @Nullable String hostname,
         @Range(min = 1, max = 65_535) int listenPort,
         @Ref("process_or_vm") Target target,
@@ -51,6 +51,7 @@ public record RouteDefinition(
         @Nullable HttpOptions options) {
     public static final String TLS = "tls_passthrough";
     public static final String RAW = "tcp_raw";
+    public static final String UDP = EdgeTable.Route.UDP;
     public static final String HTTP = EdgeTable.Route.HTTP;
     public static final String MANIFEST = "manifest";
     public static final String API = "api";
@@ -146,11 +147,21 @@ public record RouteDefinition(
         }
     }
 
+    /** Whether the route has a TCP or UDP port to itself. */
     public boolean raw() {
-        return kind.equals(RAW);
+        return kind.equals(RAW) || udp();
     }
 
-    /** Whether the edge terminates TLS and forwards HTTP requests. */
+    public boolean udp() {
+        return kind.equals(UDP);
+    }
+
+    /** Whether it is an HTTP route without TLS, and so without a certificate. */
+    boolean plain() {
+        return http() && listenPort == EdgeTable.Route.PLAIN_PORT;
+    }
+
+    /** Whether the edge forwards HTTP requests. */
     public boolean http() {
         return kind.equals(HTTP);
     }
@@ -165,15 +176,18 @@ public record RouteDefinition(
     }
 
     String origin() {
+        if (plain()) {
+            return "http://" + hostname;
+        }
         return "https://" + hostname + (listenPort == 443 ? "" : ":" + listenPort);
     }
 
     /**
      * Returns the address that identifies the route on an edge: {@code shop.example.com:443},
-     * {@code shop.example.com:443/api}, or {@code *:9000} for a raw port.
+     * {@code shop.example.com:443/api}, or {@code *:9000} and {@code *:53/udp} for a raw port.
      */
     public String name() {
-        return (raw() || hostname == null ? "*" : hostname) + ":" + listenPort + path();
+        return (raw() || hostname == null ? "*" : hostname) + ":" + listenPort + (udp() ? "/udp" : path());
     }
 
     private String path() {

@@ -62,7 +62,7 @@ record RouteEndpoint(
             @Schema.Id String routeId,
             @Schema.Id String envId,
 
-            @OneOf({RouteDefinition.TLS, RouteDefinition.RAW, RouteDefinition.HTTP, RouteDefinition.HTTP_ALIAS})
+            @OneOf({RouteDefinition.TLS, RouteDefinition.RAW, RouteDefinition.HTTP, RouteDefinition.HTTP_ALIAS, RouteDefinition.UDP})
             String kind,
 
             @Nullable String hostname,
@@ -188,6 +188,28 @@ record RouteEndpoint(
         String cause =
                 reasons.contains("http_proxy_down") ? "the edges' HTTP proxy is not running; see the edge's log" : null;
         return new RouteEndpoint(List.of(), State.FAILED, Reason.BIND_FAILED, backends, edges, cause);
+    }
+
+    /**
+     * Accounts for the edges' own IPv4 addresses.
+     *
+     * @param ipv4 the environment's address; null if it has none
+     */
+    RouteEndpoint withSharedPorts(Route route, List<String> sharedPorts, @Nullable String ipv4) {
+        boolean asked = !route.definition().ipv4().equals("off");
+        if (state != State.SERVING || (asked ? ipv4 != null : !route.sharedIpv4())) {
+            return this;
+        }
+        if (route.usesSharedIpv4(sharedPorts)) {
+            return new RouteEndpoint(addresses, state, null, backends, edges);
+        }
+        return new RouteEndpoint(
+                addresses.stream().filter(address -> address.contains(":")).toList(),
+                state,
+                Reason.IPV4_NOT_ENABLED,
+                backends,
+                edges,
+                "served over IPv6 only; for IPv4, " + PortPolicy.howToShare(sharedPorts, route.definition().listenPort()));
     }
 
     /** Applies the rule that an HTTP route is not served until its hostname has a certificate. */

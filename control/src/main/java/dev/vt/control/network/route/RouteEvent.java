@@ -1,6 +1,7 @@
 package dev.vt.control.network.route;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.OneOf;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Ref;
@@ -21,11 +22,18 @@ sealed interface RouteEvent {
     /** A route on another environment's hostname has this version, which cannot be written while servers that would mishandle it run. */
     int SHARED_HOSTNAME_VERSION = 3;
 
-    /** @param challenge the value that must appear in the DNS before the route is served; null if it is served immediately */
-    @EventType(value = CREATED, version = 4)
+    /**
+     * @param challenge the value that must appear in the DNS before the route is served; null if it is served immediately
+     * @param sharedIpv4 see {@link Route#sharedIpv4}
+     */
+    @EventType(value = CREATED, version = 5)
     record Created(
             @JsonUnwrapped RouteDefinition definition,
-            @Text(min = 8, max = 64) @Nullable String challenge) implements RouteEvent {}
+            @Text(min = 8, max = 64) @Nullable String challenge, @OmitEmpty boolean sharedIpv4) implements RouteEvent {
+        Created(RouteDefinition definition, @Nullable String challenge) {
+            this(definition, challenge, false);
+        }
+    }
 
     /** The challenge was found in the DNS. */
     @EventType("route.verified")
@@ -59,6 +67,9 @@ sealed interface RouteEvent {
 
     /** Returns the oldest version that can hold the event, so that it can be written while older servers run. */
     default int version() {
+        if (this instanceof Created(RouteDefinition route, _, boolean shared) && (shared || route.udp() || route.plain())) {
+            return 5;
+        }
         if (this instanceof Created created && created.definition().target().vmId() != null) {
             return 4;
         }

@@ -94,6 +94,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         schemas.upcast(RouteEvent.CREATED, 1, payload -> payload)
                 .upcast(RouteEvent.CREATED, 2, payload -> payload)
                 .upcast(RouteEvent.CREATED, 3, payload -> payload)
+.upcast(RouteEvent.CREATED, 4, payload -> payload)
                 .upcast(RouteEvent.UPDATED, 1, payload -> payload)
                 .upcast(RouteEvent.UPDATED, 2, payload -> payload);
     }
@@ -171,7 +172,8 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                                         currentReports(handle, route),
                                         RouteBackends.count(handle, route),
                                         ipv4)
-                                .withCertificate(certificate(handle, route).orElse(null))
+                                .withSharedPorts(route, routes.sharedPorts(), ipv4)
+.withCertificate(certificate(handle, route).orElse(null))
                                 .json(route);
                     });
         });
@@ -185,7 +187,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
     }
 
     private Optional<RouteCertificates.Unavailable> certificate(Handle handle, Route route) {
-        return route.definition().http()
+        return route.definition().http() && !route.definition().plain()
                 ? certificates.unavailable(
                         handle,
                         Objects.requireNonNull(route.row().orgId()),
@@ -361,7 +363,8 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                         ? Set.of(route.target().port())
                         : ports(env, route.target().processType())
                                 .map(declared -> declared.stream()
-                                        .map(ProcessSpec.Port::internal)
+                                        .filter(port -> port.udp() == route.udp())
+.map(ProcessSpec.Port::internal)
                                         .collect(Collectors.toSet()))
                                 .orElse(null),
                 new HashMap<>());

@@ -37,7 +37,7 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
             )""";
 
     RouteProjection() {
-        super(Route.TYPE, RouteEvent.CODEC, 5);
+        super(Route.TYPE, RouteEvent.CODEC, 6);
     }
 
     @Override
@@ -79,8 +79,8 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
     @Override
     protected void project(RouteEvent event, Row row) {
         switch (event) {
-            case RouteEvent.Created(RouteDefinition route, String challenge) -> {
-                columns(row, route).set("challenge", challenge).insert();
+            case RouteEvent.Created(RouteDefinition route, String challenge, boolean sharedIpv4) -> {
+                columns(row, route).set("challenge", challenge).set("shared_ipv4", sharedIpv4).insert();
                 count(row.tx(), row.event(), route, 1, false);
             }
             case RouteEvent.Verified() -> row.set("challenge", null).update();

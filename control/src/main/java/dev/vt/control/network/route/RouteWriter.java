@@ -42,6 +42,7 @@ final class RouteWriter {
     private final Map<Integer, Integer> tlsPorts = new TreeMap<>();
     private final List<Runnable> claims = new ArrayList<>();
     private final List<Route> deletedRoutes = new ArrayList<>();
+    private final List<RouteDefinition> createdRoutes = new ArrayList<>();
     private long added;
     private long rawPorts;
 
@@ -62,6 +63,7 @@ final class RouteWriter {
             draft.refuse(RouteDecider.hostnameTaken(hostname));
         }
         claims.add(() -> claim(key, route));
+        createdRoutes.add(route);
         return decided(key, route, 1, new RouteState.Absent(), new RouteCommand.Create(route), facts);
     }
 
@@ -199,23 +201,37 @@ final class RouteWriter {
     }
 
     private void claim(AggregateKey key, RouteDefinition route) {
-        String port = "v6/" + route.listenPort();
+        if (route.plain()) {
+            requirePassthrough(route);
+        }
+        String port = (route.udp() ? "udp/" : "v6/") + route.listenPort();
         if (route.raw()) {
             draft.require(
-                    new Precondition.Claim("listener", port, key), portTaken(route.listenPort(), "is already in use"));
+                    new Precondition.Claim("listener", port, key), portTaken(route, "is already in use"));
         } else {
             draft.require(
                     new Precondition.Claim("listener", port, TLS_LISTENER),
-                    portTaken(route.listenPort(), "is already in use by a raw route"));
+                    portTaken(route, "is already in use by a raw route"));
             claimAddress(key, route);
         }
     }
 
+    /** Plain HTTP is only for a process that terminates TLS itself, and needs port 80 for its redirects and ACME challenges. */
+    private void requirePassthrough(RouteDefinition plain) {
+        String hostname = Objects.requireNonNull(plain.hostname());
+        if (Stream.concat(createdRoutes.stream(), remaining(hostname).map(Route::definition))
+                .noneMatch(other -> other.kind().equals(RouteDefinition.TLS) && hostname.equals(other.hostname()))) {
+            draft.refuse(Problem.of(ErrorCode.PORT_DENIED, "a route on port 80 needs a tls_passthrough route for " + hostname)
+                    .withHint("create that route first, or use listen_port 443, which serves both ports"));
+        }
+    }
+
     /** Identifies the route that has the port only if it belongs to the same org. */
-    private Problem portTaken(int port, String reason) {
+    private Problem portTaken(RouteDefinition route, String reason) {
+        int port = route.listenPort();
         Problem problem = Problem.of(ErrorCode.PORT_TAKEN, "port " + port + " " + reason)
                 .withHint("choose another port: listen_port in vt.toml, or --port");
-        return routes.firstOnPort(Objects.requireNonNull(env.owner().orgId()), port)
+        return routes.firstOnPort(Objects.requireNonNull(env.owner().orgId()), port, route.udp())
                 .map(id -> problem.withDetails(Map.of("route_id", id)))
                 .orElse(problem);
     }

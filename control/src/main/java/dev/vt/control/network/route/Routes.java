@@ -1,7 +1,9 @@
 package dev.vt.control.network.route;
 
 import dev.vt.control.apps.env.Env;
+import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.section.EdgeSection;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ResourceQueries;
@@ -68,10 +70,12 @@ public final class Routes extends ResourceQueries<Route> {
     /** {@code hostname.reservation_lifted}; the aggregate's id is the hostname. */
     public static final String RESERVATION_LIFTED = "hostname.reservation_lifted";
 
-    private final Supplier<EdgeSection> config;
+    private static final int SHARED_IPV4_LEVEL = 6;
+
+    private final Supplier<ClusterConfig> config;
     private final Ipv4Addresses ipv4;
 
-    public Routes(StateReader state, Supplier<EdgeSection> config, Ipv4Addresses ipv4) {
+    public Routes(StateReader state, Supplier<ClusterConfig> config, Ipv4Addresses ipv4) {
         super(state, Route.TYPE);
         this.config = config;
         this.ipv4 = ipv4;
@@ -124,19 +128,19 @@ public final class Routes extends ResourceQueries<Route> {
                 .list();
     }
 
-    /** Returns the HTTP routes that edges serve, ordered by id. Runs in the caller's transaction. */
+    /** Returns the HTTPS routes that edges serve, ordered by id. Runs in the caller's transaction. */
     public static List<Route> http(Handle handle) {
         return handle.createQuery(
-                        "SELECT * FROM routes WHERE kind = 'http' AND deleted_at IS NULL AND challenge IS NULL ORDER BY id")
+                        "SELECT * FROM routes WHERE kind = 'http' AND listen_port <> 80 AND deleted_at IS NULL AND challenge IS NULL ORDER BY id")
                 .map((row, context) -> Route.of(row))
                 .list();
     }
 
-    /** Returns an org's HTTP routes of one hostname that edges serve, ordered by id. Runs in the caller's transaction. */
+    /** Returns an org's HTTPS routes of one hostname that edges serve, ordered by id. Runs in the caller's transaction. */
     public static List<Route> http(Handle handle, String orgId, String hostname) {
         return handle.createQuery("""
                         SELECT * FROM routes WHERE hostname = :hostname AND org_id = :org
-                        AND kind = 'http' AND deleted_at IS NULL AND challenge IS NULL ORDER BY id""")
+                        AND kind = 'http' AND listen_port <> 80 AND deleted_at IS NULL AND challenge IS NULL ORDER BY id""")
                 .bind("hostname", hostname)
                 .bind("org", orgId)
                 .map((row, context) -> Route.of(row))
@@ -236,15 +240,17 @@ public final class Routes extends ResourceQueries<Route> {
             RouteDefinition route,
             @Nullable Set<Integer> declaredPorts,
             Map<String, String> challenges) {
-        EdgeSection edge = config.get();
+        EdgeSection edge = config.get().edge();
         String hostname = route.hostname();
+        PortPolicy ports = PortPolicy.of(config.get());
+        boolean sharesIpv4 = new Clusters(state).require().featureLevel() >= SHARED_IPV4_LEVEL;
         Optional<Precondition> held = ipv4.held(env.id());
         if (route.ipv4().equals("required")) {
             held.ifPresent(draft::require);
         }
         if (hostname == null) {
             return new RouteDecider.Facts(
-                    declaredPorts, held.isPresent(), false, Set.copyOf(edge.deniedPorts()), edge.httpPort(), null);
+                    declaredPorts, held.isPresent(), false, ports, sharesIpv4, null);
         }
         SharedHostname users = new SharedHostname(env, named(hostname));
         boolean taken = !users.admits(route)
@@ -253,7 +259,7 @@ public final class Routes extends ResourceQueries<Route> {
         String challenge =
                 edge.hostnameProof().equals("txt") ? challenge(draft, users.routes(), hostname, challenges) : null;
         return new RouteDecider.Facts(
-                declaredPorts, held.isPresent(), taken, Set.copyOf(edge.deniedPorts()), edge.httpPort(), challenge);
+                declaredPorts, held.isPresent(), taken, ports, sharesIpv4, challenge);
     }
 
     /**
@@ -272,7 +278,7 @@ public final class Routes extends ResourceQueries<Route> {
     /** Returns whether the hostname is reserved for another org at the time of the draft. */
     boolean isReserved(Name name, Draft draft, Env env) {
         String org = Objects.requireNonNull(env.owner().orgId());
-        return name.reservedAgainst(org, draft.now(), config.get().hostnameReservation());
+        return name.reservedAgainst(org, draft.now(), config.get().edge().hostnameReservation());
     }
 
     /**
@@ -319,7 +325,7 @@ public final class Routes extends ResourceQueries<Route> {
                 + " ORDER BY hostname " + (descending ? "DESC" : "ASC") + " LIMIT :limit";
         return state.read(handle -> {
             Query query = handle.createQuery(sql)
-                    .bind("since", now.minus(config.get().hostnameReservation()))
+                    .bind("since", now.minus(config.get().edge().hostnameReservation()))
                     .bind("limit", limit);
             if (after != null) {
                 query.bind("after", after);
@@ -338,7 +344,7 @@ public final class Routes extends ResourceQueries<Route> {
                         hostname,
                         name.orgId(),
                         freedAt,
-                        freedAt.plus(config.get().hostnameReservation()),
+                        freedAt.plus(config.get().edge().hostnameReservation()),
                         name.count().lastEventId()));
     }
 
@@ -385,14 +391,19 @@ public final class Routes extends ResourceQueries<Route> {
     }
 
     /** Returns the id of the org's oldest live route on a port. */
-    Optional<String> firstOnPort(String orgId, int port) {
+    Optional<String> firstOnPort(String orgId, int port, boolean udp) {
         return state.read(handle -> handle.createQuery("""
                         SELECT id FROM routes WHERE org_id = :org AND listen_port = :port AND deleted_at IS NULL
-                        ORDER BY id LIMIT 1""")
+                        AND (kind = 'udp') = :udp ORDER BY id LIMIT 1""")
+.bind("udp", udp)
                 .bind("org", orgId)
                 .bind("port", port)
                 .mapTo(String.class)
                 .findOne());
+    }
+
+    List<String> sharedPorts() {
+        return config.get().edge().sharedPorts();
     }
 
     Count tlsListener(int port) {

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 final class EdgeRoutes {
     private EdgeRoutes() {}
 
-    static List<EdgeTable.Route> understoodBy(EdgeHello edge, List<EdgeTable.Route> routes) {
+    static List<EdgeTable.Route> understoodBy(EdgeHello edge, List<EdgeTable.Route> all) {
+        List<EdgeTable.Route> routes = edge.getServesSharedPorts() ? all : withoutSharedPorts(all);
         if (!edge.getServesHttp()) {
             // It would reject the whole table.
             return routes.stream()
@@ -34,6 +35,15 @@ final class EdgeRoutes {
                     .toList();
         }
         return routes;
+    }
+
+    /** An older edge would reject a table with a UDP route, and would expect TLS on the port of a plain HTTP route. */
+    private static List<EdgeTable.Route> withoutSharedPorts(List<EdgeTable.Route> routes) {
+        return routes.stream()
+                .filter(route -> !route.kind().equals(EdgeTable.Route.UDP))
+                .filter(route -> !route.kind().equals(EdgeTable.Route.HTTP) || route.listenPort() != EdgeTable.Route.PLAIN_PORT)
+                .map(route -> route.withSharedIpv4(false))
+                .toList();
     }
 
     /** Returns the hostnames that need an entry of their own, because the edge does not look up wildcard certificates. */

@@ -51,7 +51,7 @@ class RouteEndpointTest {
                         0,
                         false,
                         "api"),
-                challenge);
+                challenge, false);
     }
 
     private static RouteEndpoint of(List<RouteOnEdge> reports, int backends) {
@@ -112,7 +112,7 @@ class RouteEndpointTest {
         List<RouteOnEdge> bound = List.of(on("edge_1", "bound"));
         Route open = route("off", null);
         HttpOptions page = new HttpOptions(false, false, false, false, 0, List.of(), "", "", "Back soon", false);
-        Route closed = new Route(open.row(), open.definition().with(page), null);
+        Route closed = new Route(open.row(), open.definition().with(page), null, false);
         Map<Reason, RouteEndpoint> caused = Map.of(
                 Reason.MAINTENANCE,
                 RouteEndpoint.of(closed, EDGES, bound, 0, null),
@@ -151,5 +151,20 @@ class RouteEndpointTest {
                         .toString())
                 .isEqualTo("{\"record_type\":\"TXT\",\"record_name\":\"_vt-challenge.shop.example.com\","
                         + "\"record_value\":\"vtc_1\"}");
+    }
+
+    @Test
+    void sharedIpv4NeedsAnAllowedPortAndIsOptInForOlderRoutes() {
+        List<String> all = List.of("1-65535");
+        Route older = route("off", null);
+        Route newer = new Route(older.row(), older.definition(), null, true);
+        RouteEndpoint serving = new RouteEndpoint(List.of("2001:db8::1", "192.0.2.1"), RouteEndpoint.State.SERVING, null, 1, List.of());
+
+        assertThat(older.usesSharedIpv4(all)).isFalse();
+        assertThat(route("also", null).usesSharedIpv4(all)).isTrue();
+        assertThat(serving.withSharedPorts(newer, all, null)).isEqualTo(serving);
+        RouteEndpoint outside = serving.withSharedPorts(newer, List.of("1"), null);
+        assertThat(outside.reason()).isEqualTo(RouteEndpoint.Reason.IPV4_NOT_ENABLED);
+        assertThat(outside.addresses()).containsExactly("2001:db8::1");
     }
 }

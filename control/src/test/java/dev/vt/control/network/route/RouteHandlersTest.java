@@ -15,6 +15,7 @@ import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestStream;
 import dev.vt.kernel.Json;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -299,5 +300,33 @@ class RouteHandlersTest {
         assertThat(delete(route).receiptStatus()).isEqualTo("unchanged");
         assertThat(shop.client().get(shop.org() + "/routes/" + route.id()).code())
                 .isEqualTo("resource_deleted");
+    }
+
+    private ObjectNode udp(int port) {
+        ObjectNode body = raw(port).put("kind", "udp");
+        body.withObject("/target").put("port", 53);
+        return body;
+    }
+
+    @Test
+    void udpRoutesHaveTheirOwnPortsWithinTheSharedOnes() {
+        String process = Shop.MANIFEST.substring(0, Shop.MANIFEST.indexOf("[[routes]]"));
+        server.succeed(shop.deployed("udp", process + "[[processes.web.ports]]\ninternal = 53\nprotocol = \"udp\"\n"));
+
+        assertThat(create(raw(5353)).status()).isEqualTo(201);
+        String id = create(udp(5353)).id();
+        assertThat(create(udp(5353)).code()).isEqualTo("port_taken");
+        assertThat(create(udp(53)).json().path("hint").asText()).endsWith("vt config set 'edge.shared_ports=[\"53\",\"443\",\"1024-65535\"]'");
+        assertThat(create(udp(51820)).code()).isEqualTo("port_denied");
+        assertThat(create(udp(7403)).code()).isEqualTo("port_denied");
+        assertThat(create(udp(5354).put("hostname", "dns.test")).code()).isEqualTo("invalid_argument");
+        assertThat(create(udp(5354).put("allow_no_sni", true)).code()).isEqualTo("invalid_argument");
+        assertThat(create(udp(5354).put("kind", "tcp_raw")).code()).isEqualTo("backend_port_undeclared");
+        assertThat(create(raw(5354).put("kind", "udp")).code()).isEqualTo("backend_port_undeclared");
+
+        shop.client().delete(shop.org() + "/routes/" + id);
+        assertThat(create(udp(5353)).status()).isEqualTo(201);
+        List<Route> served = server.control().store().read(Routes::served);
+        assertThat(served).filteredOn(route -> route.usesSharedIpv4(List.of("5353"))).extracting(Route::name).containsExactlyInAnyOrder("*:5353", "*:5353/udp");
     }
 }

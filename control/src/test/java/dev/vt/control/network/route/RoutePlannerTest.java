@@ -40,7 +40,7 @@ class RoutePlannerTest {
 
     private static Route route(String id, RouteDefinition definition) {
         AggregateRow row = new AggregateRow(id, "org_1", null, null, "env_1", 1, Instant.EPOCH, Instant.EPOCH, null, 1);
-        return new Route(row, definition, null);
+        return new Route(row, definition, null, false);
     }
 
     private static List<Route> applied(List<Route> routes, List<RouteAction> actions) {

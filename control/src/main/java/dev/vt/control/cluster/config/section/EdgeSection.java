@@ -27,6 +27,7 @@ import java.util.List;
  * @param hostnameReservation how long a released hostname stays reserved for its org
  * @param hostnameProof the proof of ownership required before a hostname is served
  * @param deniedPorts the ports that routes may not use, in addition to the ports that are always reserved
+ * @param sharedPorts the ports and port ranges on which TCP and passthrough routes are served on the edges' own IPv4 addresses, and which UDP routes may use
  * @param httpPort the port on which edges accept plain HTTP, for redirects and ACME challenges
  * @param appDomain the domain under which {@code vt launch} gives web apps a hostname; empty disables this
  * @param trustedProxies the addresses and CIDR blocks of CDNs and tunnels in front of HTTP routes, whose X-Forwarded-For and X-Forwarded-Proto are believed
@@ -80,11 +81,13 @@ public record EdgeSection(
         String hostnameProof,
 
         @Key(min = 1, max = 65535) List<Integer> deniedPorts,
+        @Key(words = {"443", "1024-65535"}, form = "[0-9]{1,5}(-[0-9]{1,5})?") List<String> sharedPorts,
         @Key(value = 80, min = 1, max = 65535) int httpPort,
         @Key(words = "", form = ".{0,180}") String appDomain,
         @Key(form = "[0-9A-Fa-f:.]{2,45}(/[0-9]{1,3})?") List<String> trustedProxies) {
     public EdgeSection {
         deniedPorts = List.copyOf(deniedPorts);
+        sharedPorts = List.copyOf(sharedPorts);
         trustedProxies = List.copyOf(trustedProxies);
     }
 }
