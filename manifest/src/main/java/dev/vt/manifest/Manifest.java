@@ -120,6 +120,10 @@ public final class Manifest {
                         .anyMatch(process -> !MountLayout.of(process, normalized).binds().isEmpty());
     }
 
+    public boolean hasUdpPorts() {
+        return normalized().path("processes").valueStream().anyMatch(Ports::hasUdp);
+    }
+
     public boolean substitutesSecrets() {
         return normalized()
                 .path("processes")

@@ -40,6 +40,7 @@ public final class Releases {
 
     /** A server below this level would start a process with the reference in place of the secret. */
     private static final int SUBSTITUTION_LEVEL = 6;
+    private static final int UDP_LEVEL = 6;
 
     private static final int BIND_MOUNTS_LEVEL = 6;
 
@@ -208,6 +209,12 @@ public final class Releases {
 if (manifest.usesBindMounts() && new Clusters(state).require().featureLevel() < BIND_MOUNTS_LEVEL) {
 throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "shared volumes, subpaths and nested mounts require feature level " + BIND_MOUNTS_LEVEL + ", which not all servers support yet").withHint("run the same version on every server: vt cluster servers"));
 }
+        if (manifest.hasUdpPorts() && new Clusters(state).require().featureLevel() < UDP_LEVEL) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.NOT_SUPPORTED,
+                            "UDP ports require feature level " + UDP_LEVEL + ", which not all servers support yet")
+                    .withHint("run the same version on every server: vt cluster servers"));
+        }
         if (manifest.substitutesSecrets() && new Clusters(state).require().featureLevel() < SUBSTITUTION_LEVEL) {
             throw new ProblemException(Problem.of(
                             ErrorCode.NOT_SUPPORTED,

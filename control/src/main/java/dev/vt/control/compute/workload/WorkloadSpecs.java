@@ -130,6 +130,9 @@ public final class WorkloadSpecs {
 if (process.servesVolumes() || !process.binds().isEmpty()) {
 return WorkloadSpec.V5;
 }
+        if (process.ports().stream().anyMatch(ProcessSpec.Port::udp)) {
+            return WorkloadSpec.V5;
+        }
         if (!process.secretReferences().isEmpty()) {
             return WorkloadSpec.V4;
         }
