@@ -54,10 +54,7 @@ public record WorkloadSpec(
     public static final String V3 = "v3";
     /** Adds {@code secrets.substitute}. */
     public static final String V4 = "v4";
-    /** Adds UDP ports. */
-    public static final String V5 = "v5";
-
-    /** Adds {@code process.binds} and the server of shared volumes. */
+    /** Adds UDP ports, {@code process.binds} and the server of shared volumes. */
     public static final String V5 = "v5";
 
     /** Documents of older servers have no mounts. */
