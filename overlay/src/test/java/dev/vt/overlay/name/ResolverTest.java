@@ -125,7 +125,7 @@ class ResolverTest {
         Resolver.Client client =
                 resolver.admit(InetAddress.ofLiteral(from), dualStack).orElseThrow();
         Message answer = new Message(
-                QueryAnswers.isOurs(query.getQuestion())
+                resolver.isOurs(client, query.getQuestion())
                         ? resolver.answer(client, query, false)
                         : resolver.forward(client, query, query.toWire(), false));
         assertThat(answer.getHeader().getID()).isEqualTo(query.getHeader().getID());
