@@ -15,6 +15,7 @@ class ManifestOverlayTest {
             [processes.web]
             resources = { memory = "512Mi", cpu = 2 }
             ports = [{ internal = 80 }]
+            health.port = 80
             [processes.db]
             image = "postgres:17"
             resources.memory = "512Mi"
