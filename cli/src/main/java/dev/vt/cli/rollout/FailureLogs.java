@@ -1,6 +1,5 @@
 package dev.vt.cli.rollout;
 
-import dev.vt.cli.apply.ProjectReader.Named;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
