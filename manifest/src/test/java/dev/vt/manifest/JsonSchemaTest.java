@@ -36,6 +36,7 @@ class JsonSchemaTest {
             "E_VALUE-http-options.toml",
             "E_VALUE-http-routes.toml",
             "E_VALUE-sleep-without-port.toml",
+            "E_VALUE-udp.toml",
             "E_VALUE-tasks.toml",
             "E_RANGE-health-timeout.toml",
             "E_RANGE-max-below-min.toml",

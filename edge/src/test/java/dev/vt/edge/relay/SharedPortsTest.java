@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SharedPortsTest {
@@ -30,7 +31,12 @@ class SharedPortsTest {
 
     private final TableCompiler compiler = new TableCompiler("edge_1", Tables.CLUSTER);
     private final List<DatagramSocket> sockets = new ArrayList<>();
-    private final int port = TestPorts.reserve();
+    private int port;
+
+    @BeforeEach
+    void reservePort() throws IOException {
+        port = TestPorts.reserve();
+    }
 
     @AfterEach
     void closeSockets() {
