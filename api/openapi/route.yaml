@@ -27,7 +27,7 @@ paths:
             schema:
               type: object
               properties:
-                kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate] }
+                kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate, udp] }
                 target:
                   type: object
                   properties:
@@ -201,7 +201,7 @@ components:
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }
-        kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate] }
+        kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate, udp] }
         hostname: { type: string }
         listen_port: { type: integer }
         path_prefix: { type: string }
@@ -261,7 +261,7 @@ components:
         id: { $ref: "#/components/schemas/Id" }
         route_id: { $ref: "#/components/schemas/Id" }
         env_id: { $ref: "#/components/schemas/Id" }
-        kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate] }
+        kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate, udp] }
         hostname: { type: string }
         listen_port: { type: integer }
         path_prefix: { type: string }

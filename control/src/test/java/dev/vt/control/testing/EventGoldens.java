@@ -50,6 +50,7 @@ public final class EventGoldens {
         schemas.upcast("route.created", 1, old -> old)
                 .upcast("route.created", 2, old -> old)
                 .upcast("route.created", 3, old -> old)
+                .upcast("route.created", 4, old -> old)
                 .upcast("route.updated", 1, old -> old)
                 .upcast("route.updated", 2, old -> old)
                 .upcast("secret_bundle.version_set", 1, old -> old)

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Relays the datagrams of UDP routes on one thread; any thread may call the methods. Nothing is queued: a datagram that cannot be sent
- * immediately is dropped.
+ * immediately is dropped. So is an empty one from a client, which a connected channel cannot send.
  */
 final class UdpRelay implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(UdpRelay.class);
@@ -80,7 +80,7 @@ final class UdpRelay implements AutoCloseable {
     void serve(RoutingTable table) {
         Map<Endpoint, Route> next = new HashMap<>();
         table.ports().forEach((endpoint, port) -> {
-            if (port instanceof PortTable.Udp udp && !closed) {
+            if (port instanceof PortTable.Udp udp) {
                 next.put(endpoint, udp.route());
             }
         });
@@ -89,11 +89,14 @@ final class UdpRelay implements AutoCloseable {
             if (routes.isEmpty() && !next.isEmpty()) {
                 listeners.readHostAddresses();
             }
-            if (!next.equals(routes)) {
+            if (!closed && !next.equals(routes)) {
                 routes = next;
                 reconcile(System.nanoTime());
-                selector.wakeup();
+                // A closed socket keeps its port until the next selection.
+                selector.wakeup().selectNow();
             }
+        } catch (IOException e) {
+            log.warn("closed UDP ports were not released yet", e);
         } finally {
             lock.unlock();
         }
@@ -217,8 +220,13 @@ final class UdpRelay implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        serve(RoutingTable.EMPTY);
+        lock.lock();
+        try {
+            serve(RoutingTable.EMPTY);
+            closed = true;
+        } finally {
+            lock.unlock();
+        }
         selector.wakeup();
         try {
             thread.join(CLOSE_TIMEOUT);

@@ -102,7 +102,7 @@ class SharedPortsTest {
                 assertThat(accepted.getInputStream().read()).isEqualTo(7);
             }
             DatagramSocket first = client(IPV4, port);
-            assertThat(echo(first, backend, "")).isEqualTo(echo(first, backend, "x".repeat(60_000))).isNotEqualTo(echo(client(IPV6, port), backend, "other"));
+            assertThat(echo(first, backend, "x")).isEqualTo(echo(first, backend, "x".repeat(60_000))).isNotEqualTo(echo(client(IPV6, port), backend, "other"));
 
             relay.suspend();
             assertThat(flows(relay.table(), "rt_b")).isZero();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.edge.EdgeTable;
+import dev.vt.api.proto.EdgeHello;
 import dev.vt.api.proto.FromEdge;
 import dev.vt.api.proto.RouteStatus;
 import dev.vt.api.proto.ToEdge;
@@ -328,5 +329,19 @@ class RouteHandlersTest {
         assertThat(create(udp(5353)).status()).isEqualTo(201);
         List<Route> served = server.control().store().read(Routes::served);
         assertThat(served).filteredOn(route -> route.usesSharedIpv4(List.of("5353"))).extracting(Route::name).containsExactlyInAnyOrder("*:5353", "*:5353/udp");
+    }
+
+    @Test
+    void edgesServeOnlyTheSharedPortsOverIpv4() {
+        create(raw(22));
+        create(raw(2222));
+        try (TestMember edge = TestMember.enrolled(server, "edge", "edge-1")) {
+            ToEdge first = edge.follow(EdgeHello.newBuilder().setServesSharedPorts(true)).next();
+            assertThat(Json.read(first.getTableJson().toByteArray(), EdgeTable.class).routes())
+                    .hasSize(3)
+                    .filteredOn(EdgeTable.Route::sharedIpv4)
+                    .extracting(EdgeTable.Route::listenPort)
+                    .containsExactlyInAnyOrder(443, 2222);
+        }
     }
 }
