@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SharedPortsTest {
@@ -30,7 +31,12 @@ class SharedPortsTest {
 
     private final TableCompiler compiler = new TableCompiler("edge_1", Tables.CLUSTER);
     private final List<DatagramSocket> sockets = new ArrayList<>();
-    private final int port = TestPorts.reserve();
+    private int port;
+
+    @BeforeEach
+    void reservePort() throws IOException {
+        port = TestPorts.reserve();
+    }
 
     @AfterEach
     void closeSockets() {
@@ -96,7 +102,7 @@ class SharedPortsTest {
                 assertThat(accepted.getInputStream().read()).isEqualTo(7);
             }
             DatagramSocket first = client(IPV4, port);
-            assertThat(echo(first, backend, "")).isEqualTo(echo(first, backend, "x".repeat(60_000))).isNotEqualTo(echo(client(IPV6, port), backend, "other"));
+            assertThat(echo(first, backend, "x")).isEqualTo(echo(first, backend, "x".repeat(60_000))).isNotEqualTo(echo(client(IPV6, port), backend, "other"));
 
             relay.suspend();
             assertThat(flows(relay.table(), "rt_b")).isZero();
