@@ -57,7 +57,7 @@ assertThat(HostCommand.run(List.of("debugfs", "-R", "stat /a", snapshot.toString
 
 send(mounted);
 server.awaitStatus(writer(1).id(), "stopped", BOOT);
-awaitDetail("waiting_for_server");
+awaitDetail("server_stopped");
 for (String volume : List.of(A, B)) {
 assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device(volume).toString()))).doesNotContain("needs_recovery");
 }
@@ -141,7 +141,13 @@ return with(Workloads.of(writer(number).id()).argv(SharedVolumes.SERVER).memory(
 static Assignment with(Workloads instance, String process, Bind... binds) {
 ObjectNode assignment = (ObjectNode) Json.toTree(instance.running(1));
 assignment.put("drain_grace_s", 60).withObjectProperty("workload").put("process_type", process).withObjectProperty("process").set("binds", Json.toTree(binds));
+assignment.withObject("/workload/network").put("address", address(instance));
 return Json.convert(assignment, Assignment.class);
+}
+
+/** Returns an address in the node's block. The packet filter takes the default one for that of a host. */
+static String address(Workloads instance) {
+return instance.address().replace("::", ":101::");
 }
 
 void send(Assignment... instances) {

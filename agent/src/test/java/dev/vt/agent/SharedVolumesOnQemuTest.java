@@ -23,7 +23,7 @@ assertThat(run(reader, "mount -o remount,rw /www && grep ' /www ' /proc/mounts; 
 
 Path modules = directory.resolve("modules");
 HostCommand.run(List.of("rdsquashfs", "-q", "-u", "/", "-p", modules.toString(), KernelBundles.find().resolve("nfs.squashfs").toString()));
-String mount = "mkdir /m; timeout 20 busybox mount -t nfs4 -o ro,vers=4.2,proto=tcp6,clientaddr=::,addr=%1$s [%1$s]:/a /m; grep -c ' /m ' /proc/mounts".formatted(writer(1).address());
+String mount = "mkdir /m; timeout 20 busybox mount -t nfs4 -o ro,vers=4.2,proto=tcp6,clientaddr=::,addr=%1$s [%1$s]:/a /m; grep -c ' /m ' /proc/mounts".formatted(address(writer(1)));
 assertThat(run(reader, mount)).isEqualTo("1\n");
 send(holder(1));
 server.awaitStatus(reader.id(), "stopped", BOOT);
