@@ -21,8 +21,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Stream;
+
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,7 @@ private static final String PRIVATE = SharedVolumes.ROOT + "b";
 private static final long MEMORY = 192L << 20;
 private static final Bind WWW = new Bind(SHARED, "", "/www", false, false, true);
 
+private final Set<Assignment> everPlanned = new LinkedHashSet<>();
 private long size = GIB;
 
 @Test
@@ -154,11 +157,12 @@ void send(Assignment... instances) {
 send(List.of(), instances);
 }
 
-/** The environment forbids other traffic between its instances. A stopping server remains one of its members. */
+/** The environment forbids other traffic between its instances. A stopping instance remains one of its members. */
 private void send(List<VolumeJob> jobs, Assignment... instances) {
 List<PlannedVolume> volumes = List.of(volume(A, UUID_A, size, Desired.CREATE), volume(B, UUID_B, GIB, Desired.CREATE));
 ObjectNode plan = (ObjectNode) Json.toTree(Workloads.plan(NODE, ++cursor, true, volumes, jobs, instances));
-List<NodeNetwork.Member> members = Stream.concat(Stream.of(holder(1)), Stream.of(instances)).distinct().map(Assignment::workload)
+everPlanned.addAll(List.of(instances));
+List<NodeNetwork.Member> members = everPlanned.stream().map(Assignment::workload)
 .map(spec -> new NodeNetwork.Member(spec.instanceId(), spec.processType(), spec.network().address(), true, List.of(), null, null)).toList();
 plan.withObjectProperty("network").putArray("environments").addObject().put("env_id", "env_1").put("label", "prod.app.org").put("internal", false).put("egress", false).set("members", Json.toTree(members));
 server.send(Json.convert(plan, NodePlan.class));

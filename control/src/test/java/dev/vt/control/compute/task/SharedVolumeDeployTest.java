@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.node.Inventory;
+import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
@@ -99,10 +100,11 @@ return f.instanceOf(f.deploy(deploy).path("release_task_id").asText());
 }
 
 private static List<String> instances(TaskFixture f, String process) {
-return f.list("/instances?status=ready").stream().filter(instance -> instance.path("process_type").asText().equals(process)).map(instance -> instance.path("id").asText()).toList();
+return f.node.plan().values().stream().filter(each -> each.desiredState() == NodePlan.DesiredState.RUNNING).filter(each -> each.workload() instanceof WorkloadSpec spec && spec.processType().equals(process)).map(NodePlan.Assignment::instanceId).toList();
 }
 
 private static List<String> devices(TaskFixture f, String process) {
+f.until(process + " is planned", () -> !instances(f, process).isEmpty());
 return f.node.workload(instances(f, process).getFirst()).mounts().stream().map(WorkloadSpec.Mount::volumeId).toList();
 }
 
