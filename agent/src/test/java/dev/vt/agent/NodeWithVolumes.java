@@ -141,7 +141,7 @@ abstract class NodeWithVolumes {
     }
 
     long fileSystemKib(Workloads in, String path) {
-        return Long.parseLong(run(in, "busybox df -k " + path + " | busybox awk 'NR==2 {print $2}'")
+        return Long.parseLong(run(in, "busybox df -Pk " + path + " | busybox awk 'NR==2 {print $2}'")
                 .strip());
     }
 
