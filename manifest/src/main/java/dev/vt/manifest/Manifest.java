@@ -111,6 +111,19 @@ public final class Manifest {
         return names.stream().sorted().toList();
     }
 
+    /** Whether it has the key {@code shared} or {@code file}, or a mount that is nested, repeated or of a subpath. */
+    public boolean usesBindMounts() {
+        return normalized.path("volumes").findValue("shared") != null || normalized.path("processes").valueStream().anyMatch(process -> process.path("mounts").findValue("file") != null)
+                || normalized
+                        .path("processes")
+                        .valueStream()
+                        .anyMatch(process -> !MountLayout.of(process, normalized).binds().isEmpty());
+    }
+
+    public boolean hasUdpPorts() {
+        return normalized().path("processes").valueStream().anyMatch(Ports::hasUdp);
+    }
+
     public boolean substitutesSecrets() {
         return normalized()
                 .path("processes")

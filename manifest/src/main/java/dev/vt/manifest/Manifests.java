@@ -14,8 +14,8 @@ import java.util.Optional;
  * report the same findings for the same bytes.
  */
 public final class Manifests {
-    /** 64 KiB. */
-    public static final int MAX_BYTES = 64 << 10;
+    /** Half of what the event of a release holds, because normalization adds the defaults. */
+    public static final int MAX_BYTES = 128 << 10;
 
     private Manifests() {}
 
@@ -81,7 +81,7 @@ public final class Manifests {
                     "",
                     1,
                     1,
-                    "is " + utf8.length + " bytes long; at most 65536 are allowed",
+                    "is " + utf8.length + " bytes long; at most " + MAX_BYTES + " are allowed",
                     null)));
         }
         return switch (TomlDocument.read(utf8)) {
@@ -97,7 +97,7 @@ public final class Manifests {
                 .toList();
     }
 
-    private static Findings validate(Table root) {
+    static Findings validate(Table root) {
         Findings findings = new Findings();
         new ShapeCheck(findings).check(root, ManifestSchema.ROOT);
         RuleCheck.check(root, findings);
@@ -112,7 +112,7 @@ public final class Manifests {
         return findings;
     }
 
-    /** Returns the unvalidated document, which is what the JSON Schema describes. For tests. */
+    /** Returns the unvalidated document, which is what the JSON Schema describes. */
     static Optional<Table> tree(byte[] utf8) {
         return TomlDocument.read(utf8) instanceof TomlDocument.Parsed parsed
                 ? Optional.of(parsed.root())

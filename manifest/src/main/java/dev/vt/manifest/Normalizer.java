@@ -54,9 +54,12 @@ final class Normalizer {
             if (process.path("stop").path("signal").asText().equals("TERM")) {
                 ((ObjectNode) process).put(EXPLICIT_TERM, true);
             }
-            if (!process.has("health") && !process.path("ports").isEmpty()) {
-                ((ObjectNode) process)
-                        .set(FIRST_PORT, process.path("ports").path(0).path("internal"));
+            if (!process.has("health")) {
+                process.path("ports")
+                        .valueStream()
+                        .filter(port -> !Ports.isUdp(port))
+                        .findFirst()
+                        .ifPresent(port -> ((ObjectNode) process).set(FIRST_PORT, port.path("internal")));
             }
         }
         return complete(document);
@@ -65,8 +68,7 @@ final class Normalizer {
     /** Fills in defaults, resolves port names and sorts, in place. Idempotent. */
     static ObjectNode complete(ObjectNode document) {
         fill(document, ManifestSchema.ROOT);
-        JsonNode env = document.path("env");
-        document.path("processes").properties().forEach(entry -> process((ObjectNode) entry.getValue(), env));
+        document.path("processes").properties().forEach(entry -> process((ObjectNode) entry.getValue(), document));
         sort(
                 document.get("volumes"),
                 Comparator.comparing(volume -> volume.path("name").asText()));
@@ -82,8 +84,8 @@ final class Normalizer {
         return document;
     }
 
-    static int defaultMaxReplicas(JsonNode process) {
-        return process.path("mounts").isEmpty() ? 100 : 1;
+    static int defaultMaxReplicas(JsonNode process, JsonNode document) {
+        return MountLayout.of(process, document).devices().isEmpty() ? 100 : 1;
     }
 
     private static JsonNode convert(TomlNode node, Shape shape) {
@@ -154,7 +156,8 @@ final class Normalizer {
         }
     }
 
-    private static void process(ObjectNode process, JsonNode env) {
+    private static void process(ObjectNode process, JsonNode document) {
+        JsonNode env = document.path("env");
         for (String key : INHERITED) {
             if (!process.has(key) && env.has(key)) {
                 process.set(key, env.get(key));
@@ -162,18 +165,19 @@ final class Normalizer {
         }
         process.path("ports").forEach(port -> {
             if (!port.has("name")) {
-                ((ObjectNode) port).put("name", "p" + port.path("internal").asInt());
+                ((ObjectNode) port).put("name", Ports.defaultName(port.path("internal").asInt(), Ports.isUdp(port)));
             }
         });
         sort(
                 process.get("ports"),
-                Comparator.comparingInt(port -> port.path("internal").asInt()));
+                Comparator.comparingInt((JsonNode port) -> port.path("internal").asInt())
+                        .thenComparing(port -> Ports.isUdp(port)));
         sort(
                 process.get("mounts"),
                 Comparator.comparing(mount -> mount.path("path").asText()));
         ObjectNode scaling = process.withObject("/scaling");
         if (!scaling.has("max")) {
-            scaling.put("max", defaultMaxReplicas(process));
+            scaling.put("max", defaultMaxReplicas(process, document));
         }
         ObjectNode restart = process.withObject("/restart");
         if (restart.path("policy").asText().equals("on-failure") && !restart.has("max_retries")) {
@@ -223,7 +227,8 @@ final class Normalizer {
                 owner.get("routes"),
                 Comparator.comparing((JsonNode route) -> route.path("hostname").asText())
                         .thenComparingInt(route -> route.path("listen_port").asInt())
-                        .thenComparing(route -> route.path("path_prefix").asText()));
+                        .thenComparing(route -> route.path("path_prefix").asText())
+                        .thenComparing(route -> route.path("kind").asText()));
     }
 
     private static void environments(ObjectNode document) {

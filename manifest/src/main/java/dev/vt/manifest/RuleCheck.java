@@ -10,8 +10,6 @@ import static dev.vt.manifest.FindingCode.E_RESTART_RETRIES;
 import static dev.vt.manifest.FindingCode.E_SECRET_VALUE;
 import static dev.vt.manifest.FindingCode.E_VALUE;
 import static dev.vt.manifest.FindingCode.E_VOLUME_REPLICA_LIMIT;
-import static dev.vt.manifest.FindingCode.E_VOLUME_SHARED;
-import static dev.vt.manifest.FindingCode.E_VOLUME_UNKNOWN;
 import static dev.vt.manifest.FindingCode.W_SECRET_NAME;
 import static dev.vt.manifest.FindingCode.W_TAG;
 
@@ -22,7 +20,6 @@ import dev.vt.manifest.toml.TomlNode.Table;
 import dev.vt.manifest.toml.TomlNode.Text;
 import dev.vt.manifest.toml.TomlNode.Whole;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,12 +44,13 @@ final class RuleCheck {
         rules.image();
         rules.variables(rules.root.sub("env"), "vars");
         rules.rollout(rules.root.sub("deploy"), rules.root.sub("deploy"));
-        rules.volumes();
+        new MountRules(rules.root, findings).check();
         rules.processes.forEach((name, process) -> rules.process(new Fields(process)));
         rules.processes.values().forEach(process -> rules.sleep(new Fields(process)));
         rules.processes.keySet().forEach(name -> new SubstitutionRules(rules.root, name, findings).check());
         new TaskRules(rules.root, rules.processes, findings).check();
         new DependencyRules(rules.processes, findings).check();
+        StackRules.check(rules.processes, findings);
         new RouteRules(rules.root, rules.processes, findings).check();
     }
 
@@ -78,7 +76,7 @@ final class RuleCheck {
                         value.at(),
                         "contains " + secret.get()
                                 + "; manifests are stored permanently, so use vt secrets set instead");
-            } else if (SecretPatterns.isCredentialName(name) && !SecretReferences.occurIn(value.value())) {
+            } else if (SecretPatterns.isCredentialName(name) && !value.value().isEmpty() && !SecretReferences.occurIn(value.value())) {
                 findings.add(
                         W_SECRET_NAME,
                         value.at(),
@@ -89,6 +87,7 @@ final class RuleCheck {
 
     private void process(Fields process) {
         variables(process, "vars");
+        variables(process.sub("build"), "args");
         Fields restart = process.sub("restart");
         if (!restart.text("policy").map(Text::value).orElse("always").equals("on-failure")) {
             restart.any("max_retries")
@@ -98,13 +97,12 @@ final class RuleCheck {
         secretNames(process.sub("secrets"));
         ports(process);
         health(process);
-        mounts(process);
         files(process);
         scaling(process);
         autoscaling(process);
-        new RegionRules(process, findings).check();
+        new RegionRules(process, MountRules.hasPrivateVolume(root, process), findings).check();
         placement(process.sub("placement"));
-        if (process.elements("mounts").isEmpty()) {
+        if (!MountRules.hasPrivateVolume(root, process)) {
             rollout(process.sub("deploy"), root.sub("deploy"));
         }
     }
@@ -120,10 +118,11 @@ final class RuleCheck {
 
     private void ports(Fields process) {
         Set<Long> numbers = new HashSet<>();
+        Set<Long> udpNumbers = new HashSet<>();
         Set<String> names = new HashSet<>();
         for (Fields port : process.elements("ports")) {
             port.whole("internal").ifPresent(number -> {
-                if (!numbers.add(number.value())) {
+                if (!(Ports.isUdp(port) ? udpNumbers : numbers).add(number.value())) {
                     findings.add(E_DUPLICATE, number.at(), "port " + number.value() + " is declared twice");
                 }
             });
@@ -139,11 +138,12 @@ final class RuleCheck {
     private static Optional<String> portName(Fields port) {
         return port.text("name")
                 .map(Text::value)
-                .or(() -> port.whole("internal").map(number -> "p" + number.value()));
+                .or(() -> port.whole("internal").map(number -> Ports.defaultName(number.value(), Ports.isUdp(port))));
     }
 
     /** Whether the process declares the port that a name or number refers to. Adds a finding if not. */
-    static boolean isDeclared(TomlNode reference, Fields process, String whose, Findings findings) {
+    static boolean isDeclared(TomlNode reference, boolean udp, Fields process, String whose, Findings findings) {
+        boolean otherProtocol = false;
         List<String> names = new ArrayList<>();
         for (Fields port : process.elements("ports")) {
             Optional<Long> number = port.whole("internal").map(Whole::value);
@@ -154,11 +154,17 @@ final class RuleCheck {
                 case Text wanted -> name.isPresent() && name.get().equals(wanted.value());
                 default -> true;
             };
-            if (same) {
+            if (same && Ports.isUdp(port) == udp) {
                 return true;
             }
+            otherProtocol |= same;
         }
-        if (reference instanceof Text wanted) {
+        if (otherProtocol) {
+            findings.add(
+                    E_PORT_UNDECLARED,
+                    reference.at(),
+                    "needs a port with protocol = \"" + (udp ? "udp" : "tcp") + "\"");
+        } else if (reference instanceof Text wanted) {
             findings.add(
                     E_PORT_UNDECLARED, wanted.at(), whose + " declares no port of this name", wanted.value(), names);
         } else if (reference instanceof Whole wanted) {
@@ -169,7 +175,7 @@ final class RuleCheck {
 
     private void health(Fields process) {
         Fields health = process.sub("health");
-        health.any("port").ifPresent(port -> isDeclared(port, process, "the process", findings));
+        health.any("port").ifPresent(port -> isDeclared(port, /* udp= */ false, process, "the process", findings));
         String type = health.text("type").map(Text::value).orElse("tcp");
         if (process.has("health") && !type.equals("command")) {
             require(health, "port", "port is required");
@@ -183,7 +189,7 @@ final class RuleCheck {
         }
         long interval = health.whole("interval_seconds").map(Whole::value).orElse(10L);
         long timeout = health.whole("timeout_seconds").map(Whole::value).orElse(2L);
-        if (timeout > interval) {
+        if (timeout > interval && !type.equals("command")) {
             findings.add(
                     E_RANGE,
                     culprit(health, "timeout_seconds", "interval_seconds"),
@@ -213,14 +219,14 @@ final class RuleCheck {
 
     private void scaling(Fields process) {
         Fields scaling = process.sub("scaling");
-        boolean mounts = !process.elements("mounts").isEmpty();
+        boolean mounts = MountRules.hasPrivateVolume(root, process);
         long min = scaling.whole("min").map(Whole::value).orElse(1L);
         long max = scaling.whole("max").map(Whole::value).orElse(mounts ? 1L : 100L);
         if (mounts && (max > 1 || min > 1)) {
             findings.add(
                     E_VOLUME_REPLICA_LIMIT,
                     culprit(scaling, max > 1 ? "max" : "min", "min"),
-                    "a process with mounts can have at most one replica");
+                    "a process with a private volume can have at most one replica");
         } else if (max < min) {
             findings.add(
                     E_RANGE, culprit(scaling, "max", "min"), "scaling.max must be at least scaling.min (" + min + ")");
@@ -234,11 +240,11 @@ final class RuleCheck {
             scaling.any("down_after_seconds")
                     .ifPresent(delay -> findings.add(
                             E_VALUE, delay.at(), "applies only with target_requests or target_cpu_percent"));
-        } else if (!process.elements("mounts").isEmpty()) {
+        } else if (MountRules.hasPrivateVolume(root, process)) {
             findings.add(
                     E_VOLUME_REPLICA_LIMIT,
                     target.get().at(),
-                    "a process with mounts has one replica, so it cannot autoscale");
+                    "a process with a private volume has one replica, so it cannot autoscale");
         } else if (!scaling.has("max")) {
             findings.add(E_VALUE, target.get().at(), "autoscaling needs an upper limit; set scaling.max");
         } else if (scaling.whole("min").filter(min -> min.value() == 0).isPresent()) {
@@ -306,50 +312,6 @@ final class RuleCheck {
         return place.path().startsWith(Overrides.ENVIRONMENTS + ".");
     }
 
-    private void volumes() {
-        Set<String> names = new HashSet<>();
-        for (Fields volume : root.elements("volumes")) {
-            volume.text("name").ifPresent(name -> {
-                if (!names.add(name.value())) {
-                    findings.add(E_DUPLICATE, name.at(), "two volumes are named " + name.value());
-                }
-            });
-        }
-        Map<String, String> users = new HashMap<>();
-        processes.forEach((process, table) -> {
-            Set<String> own = new HashSet<>();
-            for (Fields mount : new Fields(table).elements("mounts")) {
-                mount.text("volume").ifPresent(volume -> {
-                    if (!names.contains(volume.value())) {
-                        findings.add(E_VOLUME_UNKNOWN, volume.at(), "no volume has this name", volume.value(), names);
-                    } else if (!own.add(volume.value())) {
-                        findings.add(E_DUPLICATE, volume.at(), "the process mounts this volume twice");
-                    } else if (!users.computeIfAbsent(volume.value(), v -> process)
-                            .equals(process)) {
-                        findings.add(
-                                E_VOLUME_SHARED,
-                                volume.at(),
-                                "process " + users.get(volume.value()) + " already mounts this volume");
-                    }
-                });
-            }
-        });
-    }
-
-    private void mounts(Fields process) {
-        List<String> paths = new ArrayList<>();
-        for (Fields mount : process.elements("mounts")) {
-            mount.text("path").ifPresent(path -> {
-                Optional<String> problem = MountPaths.problem(path.value(), paths);
-                if (problem.isPresent()) {
-                    findings.add(paths.contains(path.value()) ? E_DUPLICATE : E_MOUNT_PATH, path.at(), problem.get());
-                } else {
-                    paths.add(path.value());
-                }
-            });
-        }
-    }
-
     private void files(Fields process) {
         Set<String> paths = new HashSet<>();
         for (Fields file : process.elements("files")) {
@@ -373,6 +335,10 @@ final class RuleCheck {
     }
 
     private void sleep(Fields process) {
+        process.whole("sleep_after")
+                .filter(after -> after.value() > 0 && process.elements("ports").stream().anyMatch(Ports::isUdp))
+                .ifPresent(after -> findings.add(
+                        E_VALUE, after.at(), "a UDP datagram does not wake an instance; remove sleep_after"));
         process.whole("sleep_after")
                 .filter(after -> after.value() > 0 && process.elements("ports").isEmpty())
                 .ifPresent(

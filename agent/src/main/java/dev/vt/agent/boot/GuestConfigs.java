@@ -8,6 +8,7 @@ import dev.vt.images.rootfs.UserTable;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
+import dev.vt.runtime.VolumeBinds;
 import dev.vt.runtime.channel.GuestConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +29,7 @@ final class GuestConfigs {
     private GuestConfigs() {}
 
     /** @throws BootException {@code config_invalid} or {@code user_unresolved} */
-    static GuestConfig of(WorkloadSpec spec, RootFilesystem root, GuestConfig.Scratch scratch, int stopGraceS) {
+    static GuestConfig of(WorkloadSpec spec, RootFilesystem root, GuestConfig.Scratch scratch, int stopGraceS, @Nullable VolumeBinds binds) {
         ImageConfig image = root.config();
         UserTable.Resolved user = root.users()
                 .resolve(firstNonNull(spec.process().user(), image.user(), ""))
@@ -57,7 +58,11 @@ final class GuestConfigs {
                         spec.network().joined().stream()
                                 .map(each -> new GuestConfig.Joined(each.mac(), each.mtu(), each.ipv6(), each.ipv4()))
                                 .toList(),
-                        ipv4(spec.network()).orElse(null)),
+                        ipv4(spec.network()).orElse(null),
+                        spec.network().ports().stream()
+                                .filter(port -> port.protocol().equals("udp"))
+                                .map(WorkloadSpec.Port::port)
+                                .toList()),
                 usesSecrets(spec),
                 scratch,
                 scratch == GuestConfig.Scratch.KEPT ? spec.resources().scratchBytes() : null,
@@ -71,7 +76,7 @@ final class GuestConfigs {
                 spec.process().files().stream()
                         .map(file -> new GuestConfig.File(file.path(), file.content(), file.executable()))
                         .toList(),
-                secrets == null ? List.of() : secrets.substitute());
+                secrets == null ? List.of() : secrets.substitute(), binds);
     }
 
     /** Returns the IPv4 settings of {@code eth0}, which follow from its IPv6 address. */

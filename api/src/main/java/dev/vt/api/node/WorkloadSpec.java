@@ -44,6 +44,9 @@ public record WorkloadSpec(
         Lifecycle lifecycle,
         @Nullable Boot boot,
         @Nullable Startup startup) {
+    /** Reported with each driver by agents that resolve aliases and install project files. */
+    public static final String STACK_CAPABILITY = "aliases_and_copies";
+
     public static final String V1 = "v1";
     /** Adds {@code process.args}, {@code secrets.env} and {@code secrets.files}. */
     public static final String V2 = "v2";
@@ -51,6 +54,8 @@ public record WorkloadSpec(
     public static final String V3 = "v3";
     /** Adds {@code secrets.substitute}. */
     public static final String V4 = "v4";
+    /** Adds UDP ports, {@code process.binds} and the server of shared volumes. */
+    public static final String V5 = "v5";
 
     /** Documents of older servers have no mounts. */
     @SuppressWarnings("NullAway")
@@ -187,13 +192,26 @@ public record WorkloadSpec(
             @Nullable List<String> args,
 
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-            List<File> files) {
+            List<File> files,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            List<Bind> binds) {
         public Process {
+            binds = List.copyOf(binds);
             files = List.copyOf(files);
             argv = List.copyOf(argv);
             vars = Map.copyOf(vars);
             prestart = List.copyOf(prestart);
             args = args == null ? null : List.copyOf(args);
+        }
+
+        /** Without bind mounts. */
+        public Process(List<String> argv, @Nullable String workdir, Map<String, String> vars, @Nullable String user, List<Prestart> prestart, @Nullable List<String> args, List<File> files) {
+            this(argv, workdir, vars, user, prestart, args, files, List.of());
+        }
+
+        public boolean sharesVolumes() {
+            return binds.stream().anyMatch(Bind::shared);
         }
 
         /** Without files. */
@@ -418,6 +436,15 @@ public record WorkloadSpec(
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Mount(String volumeId, String path, boolean readOnly, String fsUuid) {}
+
+    /**
+     * A bind mount of a volume or of a part of it. They are sorted by path.
+     *
+     * @param volumePath the path of a {@link Mount} of this instance or, if it is shared, of the environment's server
+     * @param subpath empty for the whole volume
+     */
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record Bind(String volumePath, String subpath, String path, boolean readOnly, boolean file, boolean shared) {}
 
     /**
      * How an instance is stopped and restarted.

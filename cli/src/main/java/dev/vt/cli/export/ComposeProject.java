@@ -3,6 +3,7 @@ package dev.vt.cli.export;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.vt.cli.apply.RouteItem;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
@@ -70,7 +71,7 @@ final class ComposeProject {
         this.input = input;
         this.manifest = input.manifest().effective(input.env());
         Map<String, Object> services = new LinkedHashMap<>();
-        manifest.processes().forEach((name, process) -> services.put(name, service(process)));
+        manifest.processes().values().stream().filter(process -> !process.servesVolumes()).forEach(process -> services.put(process.name(), service(process)));
         if (manifest.releaseCommand() != null) {
             omissions.add("Compose does not run the release command; use docker compose run before an upgrade");
         }
@@ -154,6 +155,9 @@ final class ComposeProject {
         put.accept("ports", ports);
         put.accept("volumes", volumes);
         put.accept("depends_on", dependencies(process));
+        if (!process.settings().aliases().isEmpty()) {
+            put.accept("networks", Map.of("default", Map.of("aliases", process.settings().aliases())));
+        }
         put.accept("healthcheck", healthcheck(process));
         put.accept("restart", scheduled ? "no" : restart(process.restart()));
         put.accept("mem_limit", process.resources().memoryBytes() / (1 << 20) + "m");
@@ -176,9 +180,13 @@ final class ComposeProject {
     private List<Map<String, Object>> volumes(ProcessSpec process) {
         List<Map<String, Object>> volumes = new ArrayList<>();
         input.mounts().stream()
-                .filter(mount -> mount.process().equals(process.name()))
+                .filter(mount -> mount.process().equals(process.name()) && !mount.path().startsWith(SharedVolumes.ROOT))
                 .forEach(mount -> volumes.add(bind("volumes/" + mount.volume(), mount.path(), mount.readOnly())));
-        process.files().forEach(file -> volumes.add(manifestFile(process, file)));
+        for (ProcessSpec.Bind part : process.binds()) {
+String subpath = part.subpath().isEmpty() ? "" : "/" + part.subpath();
+input.mounts().stream().filter(mount -> mount.path().equals(SharedVolumes.ROOT + part.volume())).forEach(mount -> volumes.add(bind("volumes/" + mount.volume() + subpath, part.path(), part.readOnly())));
+}
+process.files().forEach(file -> volumes.add(manifestFile(process, file)));
         return volumes;
     }
 
@@ -314,6 +322,7 @@ final class ComposeProject {
         List<String> ports = new ArrayList<>();
         Map<Integer, List<RouteItem>> byPort = input.routes().stream()
                 .filter(route -> route.target().processType().equals(process.name())
+                        && !route.kind().equals("udp")
                         && route.options().redirectTo().isEmpty())
                 .collect(Collectors.groupingBy(route -> route.target().port(), TreeMap::new, Collectors.toList()));
         byPort.forEach((port, routes) -> {
@@ -328,6 +337,9 @@ final class ComposeProject {
                             || !route.options().allow().isEmpty());
             ports.add((restricted ? "127.0.0.1:" : "") + host + ":" + port);
         });
+        input.routes().stream()
+                .filter(route -> route.kind().equals("udp") && route.target().processType().equals(process.name()))
+                .forEach(route -> ports.add(route.listenPort() + ":" + route.target().port() + "/udp"));
         return ports;
     }
 
@@ -335,7 +347,7 @@ final class ComposeProject {
     private Optional<Integer> mainPort(ProcessSpec process) {
         List<Integer> declared = Stream.concat(
                         input.manifest().firstPort(process.name()).stream(),
-                        process.ports().stream().map(ProcessSpec.Port::internal))
+                        process.ports().stream().filter(port -> !port.udp()).map(ProcessSpec.Port::internal))
                 .toList();
         return declared.stream()
                 .filter(port ->

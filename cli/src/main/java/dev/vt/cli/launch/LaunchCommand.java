@@ -14,6 +14,7 @@ import dev.vt.cli.launch.convert.SourceFile;
 import dev.vt.cli.output.Confirm;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
+import dev.vt.manifest.ComposeSettings;
 import dev.vt.manifest.Finding;
 import dev.vt.manifest.Hostnames;
 import dev.vt.manifest.ManifestResult;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -86,12 +88,18 @@ final class LaunchCommand extends VtCommand {
     @Option(names = "--name", paramLabel = "APP", description = "Name of the app (default: the name of the directory)")
     private @Nullable String name;
 
+    @Option(names = "--convert", description = "Write a complete vt.toml instead of one that refers to the Compose file")
+    private boolean complete;
+
     @Option(names = "--no-deploy", hidden = true, description = "No effect: launch never deploys")
     @SuppressWarnings("UnusedVariable")
     private boolean noDeploy;
 
     @Option(names = "--dir", paramLabel = "DIR", description = "Directory for vt.toml (default: the current directory)")
     private @Nullable String dir;
+
+    @Mixin
+    private LaunchChoices choices;
 
     @Override
     protected int run(Session session) throws IOException {
@@ -103,6 +111,9 @@ final class LaunchCommand extends VtCommand {
         }
         checkOptions(template);
         Optional<Path> source = source(session, directory);
+        if (choices.isGiven() && source.filter(file -> !SourceFile.isFly(file)).isEmpty()) {
+            throw usage("--publish and --accept require a Compose file; specify it with --from");
+        }
         LaunchReport report = source.isPresent()
                 ? convert(session, directory, source.get())
                 : fromStarter(session, directory, template);
@@ -151,7 +162,7 @@ final class LaunchCommand extends VtCommand {
                 web ? host : null,
                 List.of(),
                 List.of(),
-                List.of(),
+                LaunchNotes.NONE,
                 defaults.warnings(),
                 null,
                 null,
@@ -166,9 +177,11 @@ final class LaunchCommand extends VtCommand {
         String file = session.shell().workingDirectory().relativize(source).toString();
         // The server reads images only for an existing app, so the first conversion checks the file without them.
         Conversion draft = SourceFile.convert(
-                source, file, new SourceFile.Options(directory, service, port, null, _ -> ImageFacts.NONE));
+                source, file, options(directory, null, _ -> ImageFacts.NONE));
         String ref = image != null ? image : draft.image().orElse(null);
         requireValid(file, draft.manifest("app", "project", ref, "app.example.com"));
+        choices.acceptLosses(session, draft);
+        choices.offerRoutes(session, draft);
         Optional<PostgresService> managed = managedService(session, file, draft);
         LaunchTarget target = LaunchTarget.create(
                 session, name, draft.appName().orElseGet(() -> LaunchDefaults.appName(session, directory, ref)));
@@ -177,15 +190,16 @@ final class LaunchCommand extends VtCommand {
         ImageFacts.Source images = each -> defaults.image(
                 target.app(), dockerfile, Objects.equals(each, draft.image().orElse(null)) ? ref : each);
         Conversion conversion =
-                SourceFile.convert(source, file, new SourceFile.Options(directory, service, port, null, images));
+                SourceFile.convert(source, file, options(directory, null, images));
+        choices.acceptLosses(session, conversion);
         if (hostname != null && !conversion.servesHttp()) {
-            throw usage("--hostname requires an HTTP port, and " + file + " has none; for a Compose file, add --port");
+            throw usage("--hostname requires an HTTP port, and " + file + " has none; for a Compose file, add --publish or --port");
         }
         LaunchDatabase database =
                 managed.map(replaced -> LaunchDatabase.create(target, replaced)).orElse(null);
         if (database != null) {
             conversion = SourceFile.convert(
-                    source, file, new SourceFile.Options(directory, service, port, database.host(), images));
+                    source, file, options(directory, database.host(), images));
         }
         Map<String, byte[]> found = conversion.secretValues();
         // With a managed database, the secrets of an earlier launch would name the service that it replaces.
@@ -201,9 +215,22 @@ final class LaunchCommand extends VtCommand {
             secrets.add("confirm --none");
         }
         String host = host(defaults, target, conversion.servesHttp());
+        ComposeSettings settings = new ComposeSettings(
+                ComposeReference.relative(directory, source),
+                host,
+                service,
+                port,
+                database == null ? null : database.host(),
+                choices.publish(),
+                choices.accepted(),
+                ComposeReference.secretsFor(target, stored),
+                conversion.storage());
         Path manifest = write(
                 directory,
-                conversion.manifest(target.app().str("name"), target.project().str("name"), ref, host));
+                complete || SourceFile.isFly(source)
+                        ? conversion.manifest(target.app().str("name"), target.project().str("name"), ref, host)
+                        : ComposeReference.text(target, settings, image, conversion));
+        ComposeReference.writeLock(manifest, defaults);
         List<String> warnings =
                 new ArrayList<>(defaults.warnings().stream().distinct().toList());
         List<Receipt.Next> next = next(target, secrets);
@@ -225,7 +252,7 @@ final class LaunchCommand extends VtCommand {
                 host,
                 conversion.sources(),
                 stored ? List.copyOf(found.keySet()) : List.of(),
-                conversion.skipped(),
+                LaunchNotes.of(session, conversion, host),
                 warnings,
                 database == null ? null : database.name(),
                 draft.postgres()
@@ -233,6 +260,10 @@ final class LaunchCommand extends VtCommand {
                         .map(LaunchCommand::managedHint)
                         .orElse(null),
                 next);
+    }
+
+    private SourceFile.Options options(Path directory, @Nullable String databaseHost, ImageFacts.Source images) {
+        return new SourceFile.Options(directory, service, port, databaseHost, images).with(choices.publish(), Map.of());
     }
 
     /** Returns the service that the user wants managed PostgreSQL to replace. */

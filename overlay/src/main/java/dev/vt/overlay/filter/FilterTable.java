@@ -6,6 +6,7 @@ import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodeNetwork.Allowance;
 import dev.vt.api.node.NodeNetwork.Environment;
 import dev.vt.api.node.NodeNetwork.RoutedPort;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.overlay.address.Ipv4Addresses;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
@@ -66,7 +67,8 @@ public final class FilterTable {
         Arrays.stream(Rule.values())
                 .filter(Predicate.not(Rule::allows))
                 .forEach(rule -> out.block("counter " + rule.code(), List.of()));
-        out.set("routed", "ipv6_addr . inet_service", ports(port -> true));
+        out.set("routed", "ipv6_addr . inet_service", ports(port -> !port.udp()));
+        out.set("routed_udp", "ipv6_addr . inet_service", ports(RoutedPort::udp));
         out.set("proxied", "ipv6_addr . inet_service", ports(RoutedPort::proxied));
         underlay(servers);
         out.set("members4", "ipv4_addr", input.members().all().values());
@@ -79,7 +81,7 @@ public final class FilterTable {
         }
         verdicts("to", input::ipv6);
         verdicts("from", input::ipv6Sources);
-        out.chain("from_host", List.of("ip6 daddr . tcp dport @routed accept", drop(Rule.UNROUTED_PORT)));
+        out.chain("from_host", List.of("ip6 daddr . tcp dport @routed accept", "ip6 daddr . udp dport @routed_udp accept", drop(Rule.UNROUTED_PORT)));
         limits();
         new EgressRules(input, out).write();
         out.chain("forward_ipv4", forwardIpv4());
@@ -116,7 +118,9 @@ public final class FilterTable {
     private List<String> envRules(Environment env, String peer, boolean inbound) {
         List<String> rules = new ArrayList<>();
         String members = "ip6 " + peer + " @members_" + env.envId();
-        rules.add(members + " " + (env.internal() ? "accept" : drop(Rule.INTERNAL_DISABLED)));
+        // Shared volumes work even where instances may not reach each other. Their server checks each client.
+env.members().stream().filter(member -> !env.internal() && member.process().equals(SharedVolumes.SERVER)).forEach(server -> rules.add(members + " ip6 daddr " + Ipv6Prefix.parse(server.address()).address() + " tcp dport 2049-2050 accept"));
+rules.add(members + " " + (env.internal() ? "accept" : drop(Rule.INTERNAL_DISABLED)));
         for (Allowance allowance : network.allowances()) {
             String here = inbound ? allowance.toEnvId() : allowance.fromEnvId();
             String there = inbound ? allowance.fromEnvId() : allowance.toEnvId();

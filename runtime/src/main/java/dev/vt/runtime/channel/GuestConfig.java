@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.vt.runtime.VolumeBinds;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  *     ignores this
  * @param files at most 32, written after the volumes are mounted; an older init rejects this
  * @param substituteSecrets the names for which init replaces {@code ${secret:NAME}} in commands, variables and files; an older init rejects this
+ * @param binds with shares, the disk after the volumes holds the NFS modules; an older init rejects this
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -65,7 +67,9 @@ public record GuestConfig(
         List<File> files,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> substituteSecrets) {
+        List<String> substituteSecrets,
+
+        @Nullable VolumeBinds binds) {
     public static final int VERSION = 1;
 
     public GuestConfig {
@@ -107,7 +111,8 @@ public record GuestConfig(
                 null,
                 null,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 
     /** A file that belongs to the user of the workload. Missing directories are created. */
@@ -154,6 +159,7 @@ public record GuestConfig(
      * @param dns IPv6 resolvers, at most 3
      * @param search domains for {@code /etc/resolv.conf}, at most 6
      * @param joined additional interfaces, at most 3; an older init rejects them
+     * @param udpPorts those that init relays to a workload that listens only on IPv4; an older init rejects them
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Network(
@@ -165,8 +171,11 @@ public record GuestConfig(
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Joined> joined,
 
             @JsonProperty("x_ipv4") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Ipv4 ipv4) {
+            Ipv4 ipv4,
+
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> udpPorts) {
         public Network {
+            udpPorts = List.copyOf(udpPorts);
             dns = List.copyOf(dns);
             search = List.copyOf(search);
             joined = List.copyOf(joined);
@@ -174,7 +183,7 @@ public record GuestConfig(
 
         /** With only IPv6 on {@code eth0}. */
         public Network(String address, String gateway, int mtu, List<String> dns, List<String> search) {
-            this(address, gateway, mtu, dns, search, List.of(), null);
+            this(address, gateway, mtu, dns, search, List.of(), null, List.of());
         }
     }
 

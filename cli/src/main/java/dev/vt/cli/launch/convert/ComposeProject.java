@@ -5,6 +5,7 @@ import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.manifest.dotenv.Dotenv;
 import dev.vt.manifest.dotenv.DotenvException;
+import dev.vt.manifest.secrets.SecretBundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -27,11 +28,13 @@ final class ComposeProject {
     private final Path file;
     private final String name;
     private final Conversion out;
+    private final PrivateFiles privateFiles;
     private final Map<String, Map<String, String>> envFiles = new HashMap<>();
     private int values;
 
     /** @param name the file's name in messages */
-    ComposeProject(Path file, String name, Conversion out) {
+    ComposeProject(Path file, String name, Conversion out, PrivateFiles privateFiles) {
+        this.privateFiles = privateFiles;
         this.file = file;
         this.name = name;
         this.out = out;
@@ -55,10 +58,11 @@ final class ComposeProject {
             }
             document.put("services", extended);
         }
-        Map<String, String> variables = variables();
+        Map<String, String> variables = new HashMap<>(variables());
+        variables.putIfAbsent("PWD", ".");
         if (variables.containsKey("COMPOSE_FILE")) {
             out.lostRestrictions.add("COMPOSE_FILE");
-            out.skip(shown(".env"), "COMPOSE_FILE is not read, so the settings of its other files are missing");
+            out.lose("COMPOSE_FILE", "it is not read, so the settings of its other files are missing");
         }
         return new Section("", (Map<?, ?>) Objects.requireNonNull(interpolate(document, variables)));
     }
@@ -73,7 +77,9 @@ final class ComposeProject {
         String shown = shown(relative);
         if (!envFiles.containsKey(shown) && Files.isRegularFile(path(relative))) {
             try {
-                Dotenv dotenv = Dotenv.parse(InputFiles.bytes(path(relative), InputFiles.MAX_BYTES));
+                Map<String, String> outer = path(relative).equals(path(".env")) ? Map.of() : variables();
+                Dotenv dotenv = Dotenv.parseAsCompose(
+                        InputFiles.bytes(path(relative), InputFiles.MAX_BYTES), outer, Interpolation::expand);
                 dotenv.warnings().forEach(warning -> out.skip(shown + ":" + warning.line(), warning.message()));
                 envFiles.put(shown, dotenv.values());
                 out.sources.add(shown);
@@ -82,7 +88,14 @@ final class ComposeProject {
                         CliError.usage("invalid_argument", shown + ":" + e.line() + ": " + e.getMessage(), e.fix()));
             }
         }
-        return Optional.ofNullable(envFiles.get(shown));
+        return privateFiles.variables(path(relative), Optional.ofNullable(envFiles.get(shown)));
+    }
+
+    /** Null if the file does not exist. */
+    byte @Nullable [] secretFile(String relative) throws IOException {
+        Path path = path(relative);
+        byte[] found = Files.isRegularFile(path) ? InputFiles.bytes(path, SecretBundle.MAX_VALUE_BYTES) : null;
+        return privateFiles.secret(path, Optional.ofNullable(found)).orElse(null);
     }
 
     /** Resolves a path of the Compose file. */

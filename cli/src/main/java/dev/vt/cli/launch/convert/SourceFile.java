@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds, parses and converts the configuration file of another platform. */
 public final class SourceFile {
-    private static final String IGNORE_HINT = "correct the file, or ignore it: vt launch --starter web";
+    public static final String IGNORE_HINT = "correct the file, or ignore it: vt launch --starter web";
     private static final List<String> NAMES =
             List.of("fly.toml", "compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml");
 
@@ -42,22 +42,48 @@ public final class SourceFile {
      * @param service the only service to convert, with those that share its image; null for all
      * @param port the HTTP port, or null to recognize it
      * @param databaseHost the managed database that replaces the PostgreSQL service; null to convert that like any other
+     * @param publish the private ports that get a route, as {@code SERVICE:PORT[=HOSTNAME][/PATH]}
+     * @param storage the {@link Conversion#storage} of earlier conversions
      */
     public record Options(
             Path directory,
             @Nullable String service,
             @Nullable Integer port,
             @Nullable String databaseHost,
-            ImageFacts.Source images) {}
+            ImageFacts.Source images,
+            List<String> publish,
+            Map<String, String> storage) {
+        public Options {
+            publish = List.copyOf(publish);
+            storage = Map.copyOf(storage);
+        }
+
+        public Options(
+                Path directory,
+                @Nullable String service,
+                @Nullable Integer port,
+                @Nullable String databaseHost,
+                ImageFacts.Source images) {
+            this(directory, service, port, databaseHost, images, List.of(), Map.of());
+        }
+
+        public Options with(List<String> published, Map<String, String> stored) {
+            return new Options(directory, service, port, databaseHost, images, published, stored);
+        }
+    }
 
     /** @param name the file's name in messages and suggested commands */
     public static Conversion convert(Path file, String name, Options options) throws IOException {
         if (!isFly(file)) {
-            return ComposeConverter.convert(file, name, options);
+            return convertCompose(file, name, options, PrivateFiles.AS_FOUND);
         }
         Conversion conversion = FlyConverter.convert(new Section("", (Map<?, ?>) toml(name, InputFiles.text(file))));
         conversion.sources.add(name);
         return conversion;
+    }
+
+    public static Conversion convertCompose(Path file, String name, Options options, PrivateFiles files) throws IOException {
+        return ComposeConverter.convert(file, name, options, files);
     }
 
     private static Object toml(String name, String text) {

@@ -7,6 +7,7 @@ import dev.vt.control.compute.workload.EffectiveProcess;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.RegionCounts;
+import dev.vt.kernel.SharedVolumes;
 import dev.vt.manifest.ProcessSpec;
 import dev.vt.scheduler.view.BlockedView;
 import dev.vt.scheduler.view.DesiredState;
@@ -35,7 +36,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -81,12 +81,13 @@ public final class GroupReader {
         return new Groups(groups, facts);
     }
 
-    /** Maps each volume that an instance outside these environments holds to that instance. */
+    /** Maps each volume that a task, or an instance outside these environments, holds to that instance. */
     public static Map<String, String> volumeHoldersOutside(Handle handle, EnvSelection envs) {
         Map<String, String> holders = new HashMap<>();
         envs.bind(handle.createQuery("""
                         SELECT d.id, d.mounts FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                        WHERE NOT d.finished AND d.mounts <> '[]' AND d.env_id <> ALL(:envs) AND s.status <> 'stopped'"""))
+                        WHERE NOT d.finished AND d.mounts <> '[]' AND s.status <> 'stopped'
+                          AND (d.task_id IS NOT NULL OR NOT (:all OR d.env_id = ANY(:envs)))"""))
                 .map((row, context) -> Map.entry(row.getString("id"), mountIds(row)))
                 .forEach(instance -> instance.getValue().forEach(volume -> holders.put(volume, instance.getKey())));
         return holders;
@@ -195,10 +196,19 @@ public final class GroupReader {
 
     /** Adds the capabilities that both the instances and the tasks of a process need. */
     public static List<String> capabilities(ProcessSpec process, List<String> others) {
-        return process.substituteSecrets()
-                ? Stream.concat(others.stream(), Stream.of(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY))
-                        .toList()
-                : others;
+        List<String> all = new ArrayList<>(others);
+if (process.substituteSecrets()) {
+all.add(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY);
+}
+if (process.sharesVolumes()) {
+all.add(SharedVolumes.CLIENT_CAPABILITY);
+} else if (process.servesVolumes() || !process.binds().isEmpty()) {
+all.add(SharedVolumes.BINDS_CAPABILITY);
+}
+if (process.settings().hasAliasesOrCopies()) {
+all.add(WorkloadSpec.STACK_CAPABILITY);
+}
+return all;
     }
 
     public static List<String> architectures(EffectiveProcess.Found found) {

@@ -10,14 +10,17 @@ import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.GuestTools;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.ProcessSpec;
 import dev.vt.manifest.secrets.SecretBundle;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Validates and creates the tasks that users start. Thread-safe. */
@@ -27,8 +30,16 @@ final class TaskRuns {
             @Nullable List<String> command,
             @Nullable String processType,
             @Nullable Integer timeoutSeconds,
-            @Nullable String reason) {
+            @Nullable String reason,
+            @Nullable Boolean rescue) {
+        boolean isRescue() {
+            return Boolean.TRUE.equals(rescue);
+        }
+
         List<String> argv() {
+            if (isRescue()) {
+                return GuestTools.IDLE;
+            }
             return command == null ? List.of() : command;
         }
 
@@ -72,6 +83,8 @@ final class TaskRuns {
                 .sum();
         Integer timeout = request.timeoutSeconds();
         new Checks()
+                .that(!request.isRescue() || request.command() == null, "/command", "must be absent with rescue")
+                .that(request.isRescue() || !argv.equals(GuestTools.IDLE), "/command", "is reserved for rescue")
                 .that(argv.size() <= Tasks.MAX_WORDS, "/command", "must have at most 64 words")
                 .that(bytes <= MAX_COMMAND_BYTES, "/command", "must be at most 8 KiB")
                 .that(argv.stream().noneMatch(word -> word.indexOf('\0') >= 0), "/command", "must not contain NUL")
@@ -84,8 +97,14 @@ final class TaskRuns {
                 .done();
     }
 
-    /** Adds the task to the draft and returns its process type. */
-    String create(Draft draft, String id, Env env, Request request) {
+    /** Adds the task to the draft and returns its process. */
+    ProcessSpec create(Draft draft, String id, Env env, Request request) {
+        // Both came with the same feature level. An older leader would pass the command to the image's entrypoint.
+        if (request.isRescue() && !desired.restartsSelectively()) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.NOT_SUPPORTED, "rescue tasks are available once the upgrade of the cluster is complete"));
+        }
+
         DesiredProcess process = process(env, request.processType());
         String name = process.desired().processType();
         boolean ownCommand = request.argv().isEmpty();
@@ -102,7 +121,7 @@ final class TaskRuns {
                     name,
                     process.release().id(),
                     queries.deployedEnvName(env.id(), name).orElse(env.name()),
-                    ArgvRedaction.redact(request.argv(), known),
+                    request.isRescue() ? GuestTools.IDLE : ArgvRedaction.redact(request.argv(), known),
                     Objects.requireNonNullElse(request.timeoutSeconds(), timeout),
                     null,
                     null,
@@ -111,12 +130,13 @@ final class TaskRuns {
         } catch (MasterKeyUnavailableException e) {
             throw new ProblemException(Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "the master key is not available"));
         }
-        return name;
-    }
+        return process.spec();
+}
 
     /** Without a name: {@code web}, or else the first process, as for a release command. */
     private DesiredProcess process(Env env, @Nullable String name) {
-        SortedMap<String, DesiredProcess> all = desired.processes(env);
+        SortedMap<String, DesiredProcess> all = new TreeMap<>(desired.processes(env));
+all.values().removeIf(each -> each.spec().servesVolumes());
         if (all.isEmpty()) {
             throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, "no release is deployed to " + env.name())
                     .withHint("vt deploy --env " + env.name()));

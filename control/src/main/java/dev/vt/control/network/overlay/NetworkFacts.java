@@ -98,7 +98,8 @@ record NetworkFacts(
             boolean ready,
             List<Integer> ports,
             String searchLabel,
-            NodeNetwork.@Nullable Alias alias) {
+            NodeNetwork.@Nullable Alias alias,
+            List<String> otherNames) {
         Placed(
                 String instanceId,
                 String envId,
@@ -107,7 +108,7 @@ record NetworkFacts(
                 boolean ready,
                 List<Integer> ports,
                 String searchLabel) {
-            this(instanceId, envId, processType, address, ready, ports, searchLabel, null);
+            this(instanceId, envId, processType, address, ready, ports, searchLabel, null, List.of());
         }
 
         Placed {
@@ -116,5 +117,5 @@ record NetworkFacts(
     }
 
     /** @param proxied the route injects PROXY protocol v2 */
-    record Target(String envId, String processType, int port, boolean proxied) {}
+    record Target(String envId, String processType, int port, boolean proxied, boolean udp) {}
 }
