@@ -130,12 +130,14 @@ start_server() {
 # QEMU 7.2 translates a program again whenever it is loaded at another address, which makes each start several times slower.
 # Journeys whose guests start many programs set VT_E2E_ASLR=off.
 agent_bundle() {
-  local copy=$home/bundle-without-aslr/vtk-test
-  if [ "${VT_E2E_ASLR:-}" != off ]; then readlink -f "$bundle_link"; return; fi
+  local bundle copy
+  bundle=$(readlink -f "$bundle_link")
+  if [ "${VT_E2E_ASLR:-}" != off ]; then echo "$bundle"; return; fi
+  copy=$home/bundle-without-aslr/${bundle##*/}-test
   if [ ! -d "$copy" ]; then
     mkdir -p "${copy%/*}"
     cp -rL "$bundle_link" "$copy"
-    jq '.name = "vtk-test" | .command_line.tcg += " norandmaps"' "$bundle_link/bundle.json" >"$copy/bundle.json"
+    jq '.name += "-test" | .command_line.tcg += " norandmaps"' "$bundle_link/bundle.json" >"$copy/bundle.json"
   fi
   echo "$copy"
 }

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param filePaths the paths of its {@code files}
  */
 public record LocalSources(
-        String process, @Nullable BuildSpec build, List<ProjectCopy> copies, List<String> mountPaths, List<String> filePaths) {
+        String process,
+        @Nullable BuildSpec build,
+        List<ProjectCopy> copies,
+        List<String> mountPaths,
+        List<String> filePaths) {
     public LocalSources {
         copies = List.copyOf(copies);
         mountPaths = List.copyOf(mountPaths);

@@ -113,11 +113,16 @@ public final class Manifest {
 
     /** Whether it has the key {@code shared} or {@code file}, or a mount that is nested, repeated or of a subpath. */
     public boolean usesBindMounts() {
-        return normalized.path("volumes").findValue("shared") != null || normalized.path("processes").valueStream().anyMatch(process -> process.path("mounts").findValue("file") != null)
+        return normalized.path("volumes").findValue("shared") != null
                 || normalized
                         .path("processes")
                         .valueStream()
-                        .anyMatch(process -> !MountLayout.of(process, normalized).binds().isEmpty());
+                        .anyMatch(process -> process.path("mounts").findValue("file") != null)
+                || normalized
+                        .path("processes")
+                        .valueStream()
+                        .anyMatch(process ->
+                                !MountLayout.of(process, normalized).binds().isEmpty());
     }
 
     public boolean hasUdpPorts() {

@@ -32,7 +32,8 @@ public final class ManifestEdit {
         return switch (TomlDocument.read(text.getBytes(UTF_8))) {
             case TomlDocument.Parsed parsed -> parsed;
             case TomlDocument.Broken(var errors) ->
-                throw new IllegalArgumentException("line " + errors.getFirst().line() + ": " + errors.getFirst().message());
+                throw new IllegalArgumentException("line " + errors.getFirst().line() + ": "
+                        + errors.getFirst().message());
         };
     }
 
@@ -51,7 +52,8 @@ public final class ManifestEdit {
     static Table set(Table table, List<String> path, Object value) {
         String key = path.getFirst();
         Map<String, TomlNode> entries = new LinkedHashMap<>(table.entries());
-        Place added = new Place(table.at().child(key), table.at().line(), table.at().column());
+        Place added =
+                new Place(table.at().child(key), table.at().line(), table.at().column());
         TomlNode old = entries.getOrDefault(key, new Table(added, Map.of()));
         if (path.size() == 1) {
             entries.put(key, node(old.at(), value));
@@ -68,7 +70,8 @@ public final class ManifestEdit {
             case BigDecimal number -> new TomlNode.Fraction(at, number);
             case Number number -> new Whole(at, number.longValue());
             case Boolean flag -> new Flag(at, flag);
-            case List<?> items -> new Array(at, items.stream().map(item -> node(at, item)).toList());
+            case List<?> items ->
+                new Array(at, items.stream().map(item -> node(at, item)).toList());
             default -> new Text(at, value.toString());
         };
     }

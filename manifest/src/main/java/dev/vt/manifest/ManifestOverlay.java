@@ -51,7 +51,9 @@ public final class ManifestOverlay {
     /** Empty for any other manifest, and for one with a syntax error. */
     public static Optional<ManifestOverlay> read(byte[] utf8) {
         return new String(utf8, UTF_8).contains(COMPOSE)
-                ? Manifests.tree(utf8).filter(root -> root.entries().containsKey(COMPOSE)).map(ManifestOverlay::new)
+                ? Manifests.tree(utf8)
+                        .filter(root -> root.entries().containsKey(COMPOSE))
+                        .map(ManifestOverlay::new)
                 : Optional.empty();
     }
 
@@ -85,7 +87,8 @@ public final class ManifestOverlay {
      * @param additional further secrets for the processes that run the image of the app
      */
     public Merged apply(String converted, Collection<String> secrets, Collection<String> additional) {
-        Table base = (Table) relocate(ManifestEdit.parse(converted).root(), root.sub(COMPOSE).at());
+        Table base = (Table)
+                relocate(ManifestEdit.parse(converted).root(), root.sub(COMPOSE).at());
         Map<String, Table> services = new Fields(base).tables(PROCESSES);
         for (var service : services.entrySet()) {
             base = ManifestEdit.set(
@@ -95,7 +98,8 @@ public final class ManifestOverlay {
         }
         List<String> ignored = root.tables(PROCESSES).entrySet().stream()
                 .filter(process -> !services.containsKey(process.getKey())
-                        && Stream.of("image", "build", "command", "args").noneMatch(process.getValue().entries()::containsKey))
+                        && Stream.of("image", "build", "command", "args")
+                                .noneMatch(process.getValue().entries()::containsKey))
                 .map(Map.Entry::getKey)
                 .toList();
         Map<String, TomlNode> own = new LinkedHashMap<>(root.table().entries());
@@ -105,17 +109,21 @@ public final class ManifestOverlay {
         Findings findings = Manifests.validate(DurationKeys.toSeconds(merged));
         return new Merged(
                 TomlWriter.write(findings.errors().isEmpty() ? SchemaOrder.apply(merged) : merged, ""),
-                Stream.concat(findings.errors().stream(), findings.warnings().stream()).toList(),
+                Stream.concat(findings.errors().stream(), findings.warnings().stream())
+                        .toList(),
                 ignored);
     }
 
     private static List<String> secretsOf(Fields process, Collection<String> all, Collection<String> additional) {
         Fields secrets = process.sub("secrets");
         List<String> names = new ArrayList<>(
-                secrets.has("only") ? secrets.texts("only").stream().map(Text::value).toList() : all);
+                secrets.has("only")
+                        ? secrets.texts("only").stream().map(Text::value).toList()
+                        : all);
         if (!process.has("image") && !process.has("build")) {
             for (String name : additional) {
-                if (!process.sub("vars").has(name) && names.stream().noneMatch(each -> name(each).equals(name))) {
+                if (!process.sub("vars").has(name)
+                        && names.stream().noneMatch(each -> name(each).equals(name))) {
                     names.add(name);
                 }
             }
@@ -135,12 +143,17 @@ public final class ManifestOverlay {
 
     private static TomlNode merge(String key, TomlNode old, TomlNode override) {
         // A health check of another type would inherit keys that it cannot have.
-        if (old instanceof Table below && override instanceof Table above && !(key.equals("health") && above.entries().containsKey("type"))) {
+        if (old instanceof Table below
+                && override instanceof Table above
+                && !(key.equals("health") && above.entries().containsKey("type"))) {
             Map<String, TomlNode> entries = new LinkedHashMap<>(below.entries());
             above.entries().forEach((name, value) -> entries.merge(name, value, (a, b) -> merge(name, a, b)));
             return new Table(above.at(), entries);
         }
-        if (old instanceof Array below && override instanceof Array above && !above.items().isEmpty() && (IDENTITY.containsKey(key) || key.equals("only"))) {
+        if (old instanceof Array below
+                && override instanceof Array above
+                && !above.items().isEmpty()
+                && (IDENTITY.containsKey(key) || key.equals("only"))) {
             List<TomlNode> items = new ArrayList<>(below.items());
             List<Object> known = items.stream().map(item -> identity(key, item)).toList();
             for (TomlNode item : above.items()) {
@@ -177,7 +190,10 @@ public final class ManifestOverlay {
                 entries.replaceAll((_, value) -> relocate(value, to));
                 yield new Table(at, entries);
             }
-            case Array array -> new Array(at, array.items().stream().map(item -> relocate(item, to)).toList());
+            case Array array ->
+                new Array(
+                        at,
+                        array.items().stream().map(item -> relocate(item, to)).toList());
             case Text text -> new Text(at, text.value());
             case Whole whole -> new Whole(at, whole.value());
             case TomlNode.Fraction fraction -> new TomlNode.Fraction(at, fraction.value());

@@ -60,7 +60,9 @@ final class MountRules {
             findings.add(E_DUPLICATE, name.at(), "two volumes are named " + name.value());
         } else if (volume.isTrue("shared") && shared.add(name.value()) && shared.size() > SharedVolumes.MAX_SHARED) {
             findings.add(
-                    E_RANGE, name.at(), "at most " + SharedVolumes.MAX_SHARED + " volumes can be shared" + USE_SUBPATHS);
+                    E_RANGE,
+                    name.at(),
+                    "at most " + SharedVolumes.MAX_SHARED + " volumes can be shared" + USE_SUBPATHS);
         }
     }
 

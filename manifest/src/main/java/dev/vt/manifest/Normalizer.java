@@ -165,7 +165,8 @@ final class Normalizer {
         }
         process.path("ports").forEach(port -> {
             if (!port.has("name")) {
-                ((ObjectNode) port).put("name", Ports.defaultName(port.path("internal").asInt(), Ports.isUdp(port)));
+                ((ObjectNode) port)
+                        .put("name", Ports.defaultName(port.path("internal").asInt(), Ports.isUdp(port)));
             }
         });
         sort(

@@ -34,9 +34,12 @@ record RegionRules(Fields process, boolean hasPrivateVolume, Findings findings) 
                     E_VOLUME_REPLICA_LIMIT,
                     regions.at(),
                     "a process with a private volume has one replica, so name one region with the count 1");
-        } else if (hasMounts() && regions.table().entries().keySet().stream().flatMap(name -> regions.whole(name).stream()).noneMatch(count -> count.value() == total)) {
-findings.add(E_VALUE, regions.at(), "a process with mounts stays with its volumes, so name one region");
-} else if (total > max) {
+        } else if (hasMounts()
+                && regions.table().entries().keySet().stream()
+                        .flatMap(name -> regions.whole(name).stream())
+                        .noneMatch(count -> count.value() == total)) {
+            findings.add(E_VALUE, regions.at(), "a process with mounts stays with its volumes, so name one region");
+        } else if (total > max) {
             findings.add(
                     E_RANGE, regions.at(), "the counts add up to " + total + ", more than scaling.max (" + max + ")");
         } else if (total < min) {

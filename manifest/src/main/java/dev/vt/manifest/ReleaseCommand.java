@@ -38,6 +38,11 @@ public record ReleaseCommand(List<String> argv, String process, int timeoutSecon
 
     /** Returns the process of a release command that names none. */
     public static String defaultProcess(Collection<String> processes) {
-        return processes.contains("web") ? "web" : Collections.min(processes, Comparator.comparing((String name) -> name.equals(SharedVolumes.SERVER)).thenComparing(Comparator.naturalOrder()));
+        return processes.contains("web")
+                ? "web"
+                : Collections.min(
+                        processes,
+                        Comparator.comparing((String name) -> name.equals(SharedVolumes.SERVER))
+                                .thenComparing(Comparator.naturalOrder()));
     }
 }

@@ -106,9 +106,12 @@ final class RouteRules {
     }
 
     static void checkUdpKeys(Fields route, Findings findings) {
-        Consumer<TomlNode> refuse = value -> findings.add(E_VALUE, value.at(), "does not apply to udp routes; remove it");
+        Consumer<TomlNode> refuse =
+                value -> findings.add(E_VALUE, value.at(), "does not apply to udp routes; remove it");
         route.any("hostname").ifPresent(refuse);
-        route.text("proxy_protocol").filter(value -> !value.value().equals("off")).ifPresent(refuse);
+        route.text("proxy_protocol")
+                .filter(value -> !value.value().equals("off"))
+                .ifPresent(refuse);
         route.any("allow_no_sni").filter(_ -> route.isTrue("allow_no_sni")).ifPresent(refuse);
         if (listenPort(route) == 443) {
             findings.add(E_VALUE, route.at(), "a udp route needs a listen_port other than 443");

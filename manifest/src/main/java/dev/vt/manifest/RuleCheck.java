@@ -76,7 +76,9 @@ final class RuleCheck {
                         value.at(),
                         "contains " + secret.get()
                                 + "; manifests are stored permanently, so use vt secrets set instead");
-            } else if (SecretPatterns.isCredentialName(name) && !value.value().isEmpty() && !SecretReferences.occurIn(value.value())) {
+            } else if (SecretPatterns.isCredentialName(name)
+                    && !value.value().isEmpty()
+                    && !SecretReferences.occurIn(value.value())) {
                 findings.add(
                         W_SECRET_NAME,
                         value.at(),
@@ -336,7 +338,8 @@ final class RuleCheck {
 
     private void sleep(Fields process) {
         process.whole("sleep_after")
-                .filter(after -> after.value() > 0 && process.elements("ports").stream().anyMatch(Ports::isUdp))
+                .filter(after ->
+                        after.value() > 0 && process.elements("ports").stream().anyMatch(Ports::isUdp))
                 .ifPresent(after -> findings.add(
                         E_VALUE, after.at(), "a UDP datagram does not wake an instance; remove sleep_after"));
         process.whole("sleep_after")

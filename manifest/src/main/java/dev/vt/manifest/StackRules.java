@@ -21,8 +21,9 @@ final class StackRules {
                 }
             }
             for (Fields copy : process.elements("copy")) {
-                copy.text("path").ifPresent(path -> MountPaths.problem(path.value(), List.of())
-                        .ifPresent(problem -> findings.add(FindingCode.E_MOUNT_PATH, path.at(), problem)));
+                copy.text("path")
+                        .ifPresent(path -> MountPaths.problem(path.value(), List.of())
+                                .ifPresent(problem -> findings.add(FindingCode.E_MOUNT_PATH, path.at(), problem)));
             }
             process.any("image")
                     .filter(_ -> process.has("build"))

@@ -71,7 +71,9 @@ class ManifestOverlayTest {
 
     @Test
     void errorsHaveTheirLineInTheManifest() {
-        assertThat(overlay("hostnam = \"a\"\n").errors()).extracting(Finding::nearest).containsExactly("hostname");
+        assertThat(overlay("hostnam = \"a\"\n").errors())
+                .extracting(Finding::nearest)
+                .containsExactly("hostname");
         assertThat(merge("[processes.web.resources]\nmemroy = \"1Gi\"\n").findings())
                 .extracting(Finding::line)
                 .containsExactly(5);

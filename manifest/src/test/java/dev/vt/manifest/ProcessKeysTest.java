@@ -117,10 +117,14 @@ class ProcessKeysTest {
     void anImageReplacesTheLocalSourcesOfAProcess() {
         Manifest manifest = Fixtures.valid(WEB + "build.context = 'web'\ncopy = [{ source = 'site', path = '/www' }]");
 
-        Manifest sent = Fixtures.valid(LocalSources.of(manifest).getFirst().replaceIn(manifest, "shop:files").text());
+        Manifest sent = Fixtures.valid(LocalSources.of(manifest)
+                .getFirst()
+                .replaceIn(manifest, "shop:files")
+                .text());
 
         assertThat(LocalSources.of(sent)).isEmpty();
         assertThat(sent.effective("prod").process("web").orElseThrow())
-                .matches(process -> "shop:files".equals(process.image()) && process.settings().hasAliasesOrCopies());
+                .matches(process -> "shop:files".equals(process.image())
+                        && process.settings().hasAliasesOrCopies());
     }
 }

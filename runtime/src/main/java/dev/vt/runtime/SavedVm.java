@@ -105,7 +105,8 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
                 nics,
                 labels,
                 json.path("nested").asBoolean(),
-                peripherals(json.path("peripherals")), null);
+                peripherals(json.path("peripherals")),
+                null);
         return new SavedVm(
                 spec,
                 json.path("uid").asInt(-1),

@@ -107,7 +107,8 @@ public record VmSpec(
     }
 
     public VmSpec withDisks(List<Disk> others) {
-        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels, nested, peripherals, binds);
+        return new VmSpec(
+                id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels, nested, peripherals, binds);
     }
 
     public VmSpec withPeripherals(@Nullable Peripherals others) {
@@ -115,7 +116,8 @@ public record VmSpec(
     }
 
     public VmSpec withBinds(@Nullable VolumeBinds others) {
-        return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, peripherals, others);
+        return new VmSpec(
+                id, bootId, boot, vcpus, memoryBytes, cpuWeight, disks, nics, labels, nested, peripherals, others);
     }
 
     /**

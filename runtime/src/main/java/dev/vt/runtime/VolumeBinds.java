@@ -13,7 +13,8 @@ import java.util.List;
  * @param serves whether the guest serves its volumes instead of running a workload
  */
 @JsonNaming(SnakeCaseStrategy.class)
-public record VolumeBinds(List<Mount> mounts, List<Share> shares, @JsonIgnore String serverId, String serverAddress, boolean serves) {
+public record VolumeBinds(
+        List<Mount> mounts, List<Share> shares, @JsonIgnore String serverId, String serverAddress, boolean serves) {
     public VolumeBinds {
         mounts = List.copyOf(mounts);
         shares = List.copyOf(shares);

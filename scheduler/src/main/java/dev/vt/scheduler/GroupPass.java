@@ -27,8 +27,8 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
     final @Nullable GroupSpec spec;
     final int wanted;
 
-/** Null unless the group mounts shared volumes. */
-final @Nullable VolumeServer server;
+    /** Null unless the group mounts shared volumes. */
+    final @Nullable VolumeServer server;
 
     final Replacements replacements;
     final List<InstanceView> instances;
@@ -53,10 +53,12 @@ final @Nullable VolumeServer server;
         List<InstanceView> sorted = new ArrayList<>(group.instances());
         sorted.sort(Comparator.comparing(InstanceView::id));
         this.instances = sorted;
-this.server = spec != null && spec.sharesVolumes() ? VolumeServer.of(pass.snapshot, group.key().envId()).orElse(null) : null;
-if (server != null && !server.ready() && wanted > 0) {
-held = Missing.progress(Reasons.WAITING_FOR_DEPENDENCY, VolumeServer.WAITING);
-}
+        this.server = spec != null && spec.sharesVolumes()
+                ? VolumeServer.of(pass.snapshot, group.key().envId()).orElse(null)
+                : null;
+        if (server != null && !server.ready() && wanted > 0) {
+            held = Missing.progress(Reasons.WAITING_FOR_DEPENDENCY, VolumeServer.WAITING);
+        }
     }
 
     static GroupPass of(Pass pass, GroupView group) {
@@ -83,8 +85,10 @@ held = Missing.progress(Reasons.WAITING_FOR_DEPENDENCY, VolumeServer.WAITING);
     }
 
     final boolean matches(InstanceView instance) {
-        boolean volumesMoved = server != null && instance.status() != InstanceStatus.STOPPED && !server.nodeId().equals(instance.nodeId());
-return spec != null && spec.hash().equals(instance.specHash()) && !volumesMoved;
+        boolean volumesMoved = server != null
+                && instance.status() != InstanceStatus.STOPPED
+                && !server.nodeId().equals(instance.nodeId());
+        return spec != null && spec.hash().equals(instance.specHash()) && !volumesMoved;
     }
 
     /**

@@ -72,8 +72,8 @@ final class InPlacePass extends GroupPass {
         } else if (pass.node(instance).map(NodeView::drainForced).orElse(false) && pass.onDrainingNode(instance)) {
             leave(instance, Reasons.NODE_DRAINING);
         } else if (holdsSharedVolume(instance)) {
-leave(instance, Reasons.ROLLOUT_REPLACE);
-} else if (held != null) {
+            leave(instance, Reasons.ROLLOUT_REPLACE);
+        } else if (held != null) {
             keeper = instance;
         } else if (!matches(instance)) {
             replaceOld(instance);
@@ -85,12 +85,14 @@ leave(instance, Reasons.ROLLOUT_REPLACE);
     }
 
     /** A volume that has become shared must be released before its server, and so any successor, can start. */
-private boolean holdsSharedVolume(InstanceView instance) {
-return !group.key().processType().equals(SharedVolumes.SERVER)
-&& VolumeServer.of(pass.snapshot, group.key().envId()).filter(found -> instance.volumeIds().stream().anyMatch(found.volumeIds()::contains)).isPresent();
-}
+    private boolean holdsSharedVolume(InstanceView instance) {
+        return !group.key().processType().equals(SharedVolumes.SERVER)
+                && VolumeServer.of(pass.snapshot, group.key().envId())
+                        .filter(found -> instance.volumeIds().stream().anyMatch(found.volumeIds()::contains))
+                        .isPresent();
+    }
 
-private void assessLost(InstanceView instance) {
+    private void assessLost(InstanceView instance) {
         boolean fenced = pass.node(instance).map(NodeView::fenced).orElse(true);
         if (fenced) {
             pass.leave(group.key(), instance, DesiredState.STOPPED, 0, Reasons.NODE_OFFLINE);

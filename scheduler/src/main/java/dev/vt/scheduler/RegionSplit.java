@@ -80,7 +80,11 @@ final class RegionSplit {
         GroupSpec spec = whole.spec;
         boolean named = group.regions().namesRegions();
         // Volumes pin a process to their node.
-        if (spec == null || whole.wanted == 0 || spec.inPlace() || spec.sharesVolumes() || !(named || pass.snapshot.hasRegions())) {
+        if (spec == null
+                || whole.wanted == 0
+                || spec.inPlace()
+                || spec.sharesVolumes()
+                || !(named || pass.snapshot.hasRegions())) {
             passes.add(whole);
         } else if (named && whole instanceof RollingPass) {
             split(spec);

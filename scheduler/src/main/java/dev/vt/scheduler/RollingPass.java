@@ -123,15 +123,18 @@ final class RollingPass extends GroupPass {
             leave(instance, goneReason());
         } else if (pass.lost(instance) && !completed(instance)) {
             pass.leave(group.key(), instance, DesiredState.STOPPED, 0, Reasons.NODE_OFFLINE);
-        } else if (server != null && !completed(instance) && pass.onDrainingNode(instance) && pass.node(instance).map(NodeView::drainForced).orElse(false)) {
-leave(instance, Reasons.NODE_DRAINING);
-} else if (!matching && ended(instance)) {
+        } else if (server != null
+                && !completed(instance)
+                && pass.onDrainingNode(instance)
+                && pass.node(instance).map(NodeView::drainForced).orElse(false)) {
+            leave(instance, Reasons.NODE_DRAINING);
+        } else if (!matching && ended(instance)) {
             leave(instance, Reasons.ROLLOUT_REPLACE);
         } else if (matching && failed(instance)) {
             failed.add(instance);
         } else {
             // Shared volumes pin an instance, and their server reports the blocked drain.
-boolean evicted = matching && server == null && pass.onDrainingNode(instance) && !completed(instance);
+            boolean evicted = matching && server == null && pass.onDrainingNode(instance) && !completed(instance);
             Member member = new Member(instance, matching, countsAsReady(instance), evicted);
             if (matching && !evicted) {
                 keepers.add(member);

@@ -169,7 +169,7 @@ public final class BootJob {
 
     private void fail(BootOutcome outcome, Exception cause) {
         if (!cancelled.get() && !outcome.detail().equals(VolumeSharing.WAITING)) {
-log.warn(
+            log.warn(
                     "boot failed instance={} boot={} reason={} detail={}",
                     spec.instanceId(),
                     bootId,

@@ -106,7 +106,7 @@ public sealed interface BootOutcome {
          */
         public boolean isWait() {
             return reason.equals(LEASE_EXPIRED)
- || detail.equals(VolumeSharing.WAITING)
+                    || detail.equals(VolumeSharing.WAITING)
                     || (reason.equals("secrets_injection_failed") && detail.equals("servers_unreachable"));
         }
     }

@@ -177,11 +177,11 @@ public record BootResources(
                 throws InterruptedException;
 
         /** Returns the instances of an environment on this node that have an open channel. */
-default Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
-return Map.of();
-}
+        default Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
+            return Map.of();
+        }
 
-/** Marks the instance's volumes as in use. */
+        /** Marks the instance's volumes as in use. */
         void started(String instanceId);
 
         /** Marks the instance's volumes as detaching. */

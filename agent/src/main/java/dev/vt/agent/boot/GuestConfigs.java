@@ -29,7 +29,12 @@ final class GuestConfigs {
     private GuestConfigs() {}
 
     /** @throws BootException {@code config_invalid} or {@code user_unresolved} */
-    static GuestConfig of(WorkloadSpec spec, RootFilesystem root, GuestConfig.Scratch scratch, int stopGraceS, @Nullable VolumeBinds binds) {
+    static GuestConfig of(
+            WorkloadSpec spec,
+            RootFilesystem root,
+            GuestConfig.Scratch scratch,
+            int stopGraceS,
+            @Nullable VolumeBinds binds) {
         ImageConfig image = root.config();
         UserTable.Resolved user = root.users()
                 .resolve(firstNonNull(spec.process().user(), image.user(), ""))
@@ -76,7 +81,8 @@ final class GuestConfigs {
                 spec.process().files().stream()
                         .map(file -> new GuestConfig.File(file.path(), file.content(), file.executable()))
                         .toList(),
-                secrets == null ? List.of() : secrets.substitute(), binds);
+                secrets == null ? List.of() : secrets.substitute(),
+                binds);
     }
 
     /** Returns the IPv4 settings of {@code eth0}, which follow from its IPv6 address. */

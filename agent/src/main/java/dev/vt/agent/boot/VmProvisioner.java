@@ -70,16 +70,19 @@ public final class VmProvisioner {
     }
 
     RootFilesystem root(WorkloadSpec.Image image) throws InterruptedException {
-return VolumeSharing.isServer(spec) ? VolumeSharing.serverRoot(spec, VolumeSharing.modules(bundle(), driver)) : host.images().rootfs(spec.instanceId(), spec.orgId(), image);
-}
+        return VolumeSharing.isServer(spec)
+                ? VolumeSharing.serverRoot(spec, VolumeSharing.modules(bundle(), driver))
+                : host.images().rootfs(spec.instanceId(), spec.orgId(), image);
+    }
 
-/** Builds the guest's configuration and obtains access to its shared volumes. Call it before {@link #vmSpec}. */
-GuestConfig guestConfig(RootFilesystem root) throws InterruptedException {
-binds = VolumeSharing.prepare(host, spec, bootId).orElse(null);
-return GuestConfigs.of(spec, root, host.scratch().kind(), spec.lifecycle().stopGraceS(), binds);
-}
+    /** Builds the guest's configuration and obtains access to its shared volumes. Call it before {@link #vmSpec}. */
+    GuestConfig guestConfig(RootFilesystem root) throws InterruptedException {
+        binds = VolumeSharing.prepare(host, spec, bootId).orElse(null);
+        return GuestConfigs.of(
+                spec, root, host.scratch().kind(), spec.lifecycle().stopGraceS(), binds);
+    }
 
-Optional<VmSpec.Firmware> firmware() {
+    Optional<VmSpec.Firmware> firmware() {
         return Optional.ofNullable(spec.boot())
                 .map(WorkloadSpec.Boot::firmware)
                 .map(word -> VmSpec.Firmware.valueOf(word.toUpperCase(Locale.ROOT)));
@@ -205,19 +208,20 @@ Optional<VmSpec.Firmware> firmware() {
         List<VmSpec.Disk> disks = new ArrayList<>(
                 disks(root.path(), scratch, ephemeral ? spec.resources().scratchBytes() : 0));
         disks.addAll(volumes);
-if (!spec.process().binds().isEmpty()) {
-Path modules = VolumeSharing.modules(bundle(), driver);
-if (spec.process().sharesVolumes() && driver.hostVolumes().isEmpty()) {
-disks.add(new VmSpec.Disk(modules, true, "modules", false));
-}
-}
+        if (!spec.process().binds().isEmpty()) {
+            Path modules = VolumeSharing.modules(bundle(), driver);
+            if (spec.process().sharesVolumes() && driver.hostVolumes().isEmpty()) {
+                disks.add(new VmSpec.Disk(modules, true, "modules", false));
+            }
+        }
         disks.addAll(
                 host.scratch().dataDisks(spec.instanceId(), spec.resources().disks()));
         return disks;
     }
 
     VmSpec vmSpec(List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {
-        return vmSpec(new VmSpec.Kernel(bundle()), disks, nics).withBinds(driver.hostVolumes().isPresent() ? binds : null);
+        return vmSpec(new VmSpec.Kernel(bundle()), disks, nics)
+                .withBinds(driver.hostVolumes().isPresent() ? binds : null);
     }
 
     private VmSpec vmSpec(VmSpec.Boot boot, List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {

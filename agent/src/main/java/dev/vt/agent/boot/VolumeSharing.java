@@ -50,7 +50,8 @@ public final class VolumeSharing {
 
     /** The server runs no image; its root holds only the modules. */
     static RootFilesystem serverRoot(WorkloadSpec spec, Path modules) {
-        ImageConfig config = new ImageConfig("linux", spec.image().arch(), List.of(), List.of(), List.of(), null, null, null, List.of());
+        ImageConfig config = new ImageConfig(
+                "linux", spec.image().arch(), List.of(), List.of(), List.of(), null, null, null, List.of());
         return new RootFilesystem(modules, "squashfs", "", 0, config, new UserTable(List.of(), List.of()));
     }
 
@@ -59,15 +60,18 @@ public final class VolumeSharing {
      *
      * @throws BootException with {@link #WAITING} if no server offers those volumes now
      */
-    static Optional<VolumeBinds> prepare(BootResources host, WorkloadSpec spec, String bootId) throws InterruptedException {
-        List<VolumeBinds.Mount> mounts = spec.process().binds().stream().map(VolumeSharing::mount).toList();
+    static Optional<VolumeBinds> prepare(BootResources host, WorkloadSpec spec, String bootId)
+            throws InterruptedException {
+        List<VolumeBinds.Mount> mounts =
+                spec.process().binds().stream().map(VolumeSharing::mount).toList();
         if (!spec.process().sharesVolumes()) {
             return mounts.isEmpty() && !isServer(spec)
                     ? Optional.empty()
                     : Optional.of(new VolumeBinds(mounts, List.of(), "", "", isServer(spec)));
         }
         List<VolumeBinds.Share> shares = shares(spec.process().binds());
-        for (Map.Entry<WorkloadSpec, GuestChannel> guest : host.volumes().guestsOf(spec.envId()).entrySet()) {
+        for (Map.Entry<WorkloadSpec, GuestChannel> guest :
+                host.volumes().guestsOf(spec.envId()).entrySet()) {
             WorkloadSpec server = guest.getKey();
             if (!isServer(server)) {
                 continue;
@@ -77,7 +81,12 @@ public final class VolumeSharing {
             }
             try {
                 if (guest.getValue().share(spec.network().address(), bootId, shares, GRANT_TIMEOUT)) {
-                    return Optional.of(new VolumeBinds(mounts, shares, server.instanceId(), server.network().address(), false));
+                    return Optional.of(new VolumeBinds(
+                            mounts,
+                            shares,
+                            server.instanceId(),
+                            server.network().address(),
+                            false));
                 }
             } catch (ChannelException e) {
                 throw new BootException(FAILED, WAITING, e);
@@ -92,7 +101,9 @@ public final class VolumeSharing {
 
     private static VolumeBinds.Mount mount(WorkloadSpec.Bind bind) {
         String source = bind.subpath().isEmpty() ? bind.volumePath() : bind.volumePath() + "/" + bind.subpath();
-        if (!source.startsWith(SharedVolumes.ROOT) || !MountPaths.isAllowed(source) || !MountPaths.isAllowed(bind.path())) {
+        if (!source.startsWith(SharedVolumes.ROOT)
+                || !MountPaths.isAllowed(source)
+                || !MountPaths.isAllowed(bind.path())) {
             throw new BootException(FAILED, "path_invalid", null);
         }
         return new VolumeBinds.Mount(source, bind.path(), bind.readOnly(), bind.file());
@@ -103,7 +114,8 @@ public final class VolumeSharing {
         Map<String, Boolean> readOnly = new TreeMap<>();
         binds.stream()
                 .filter(WorkloadSpec.Bind::shared)
-                .forEach(bind -> readOnly.merge(bind.volumePath(), bind.readOnly() && bind.subpath().isEmpty(), Boolean::logicalAnd));
+                .forEach(bind -> readOnly.merge(
+                        bind.volumePath(), bind.readOnly() && bind.subpath().isEmpty(), Boolean::logicalAnd));
         return readOnly.entrySet().stream()
                 .map(volume -> new VolumeBinds.Share(volume.getKey(), volume.getValue()))
                 .toList();

@@ -36,11 +36,11 @@ public interface GuestAccess {
     }
 
     /** Returns the instances of an environment on this node that have an open channel. */
-default Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
-return Map.of();
-}
+    default Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
+        return Map.of();
+    }
 
-/** Returns a volume as a disk of an instance, if its workload is running. */
+    /** Returns a volume as a disk of an instance, if its workload is running. */
     default Optional<AttachedDisk> attachedDisk(String instanceId, String volumeId) {
         return Optional.empty();
     }

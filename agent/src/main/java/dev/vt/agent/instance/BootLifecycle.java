@@ -283,7 +283,10 @@ final class BootLifecycle {
         boolean asked = !known.wantsToRun() && boot.outcome() == null;
         LogOrigin origin = LogOrigin.of(known.workload(), node.nodeId());
         WorkloadSpec spec = known.workload();
-        String exit = ExitLine.of(outcome, spec.envId().isEmpty() ? null : spec.processType(), spec.resources().memoryBytes());
+        String exit = ExitLine.of(
+                outcome,
+                spec.envId().isEmpty() ? null : spec.processType(),
+                spec.resources().memoryBytes());
         node.logs().system(origin, boot.bootId(), asked ? "stopped" : exit);
         if (known.wantsToRun()) {
             restart(known, boot, outcome);

@@ -13,7 +13,8 @@ final class ExitLine {
             return outcome.describe();
         }
         long mebibytes = memoryBytes >> 20;
-        return outcome.describe() + ": the memory limit is " + mebibytes + "Mi; to raise it for an app, run: vt manifest set processes."
-                + process + ".resources.memory=" + 2 * mebibytes + "Mi, then: vt deploy";
+        return outcome.describe() + ": the memory limit is " + mebibytes
+                + "Mi; to raise it for an app, run: vt manifest set processes." + process + ".resources.memory="
+                + 2 * mebibytes + "Mi, then: vt deploy";
     }
 }

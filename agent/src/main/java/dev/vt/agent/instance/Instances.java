@@ -494,18 +494,18 @@ public final class Instances {
     }
 
     /** See {@link GuestAccess#guestsOf}. */
-public Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
-Map<WorkloadSpec, GuestChannel> guests = new HashMap<>();
-for (Running running : actors.values()) {
-WorkloadSpec spec = running.actor().record().desired().workload();
-if (spec != null && spec.envId().equals(envId)) {
-running.actor().channel().ifPresent(channel -> guests.put(spec, channel));
-}
-}
-return guests;
-}
+    public Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
+        Map<WorkloadSpec, GuestChannel> guests = new HashMap<>();
+        for (Running running : actors.values()) {
+            WorkloadSpec spec = running.actor().record().desired().workload();
+            if (spec != null && spec.envId().equals(envId)) {
+                running.actor().channel().ifPresent(channel -> guests.put(spec, channel));
+            }
+        }
+        return guests;
+    }
 
-/** See {@link VmDriver#hostVolumes}. */
+    /** See {@link VmDriver#hostVolumes}. */
     public Optional<HostVolumes> hostVolumes(String instanceId) {
         return node.host().driver(instanceId, null).hostVolumes();
     }

@@ -299,7 +299,7 @@ final class SleepLifecycle {
     private void fallAsleep(InstanceRecord known, GuestChannel channel) throws IOException, InterruptedException {
         WorkloadSpec spec = known.workload();
         if (spec.mounts().isEmpty()
- && !spec.process().sharesVolumes()
+                && !spec.process().sharesVolumes()
                 && driver().selfTest().can(Capability.SUSPEND)
                 && states.hasSpaceFor(spec.resources().memoryBytes())) {
             suspend(channel);

@@ -493,11 +493,11 @@ public final class Agent implements AutoCloseable {
 
         @Override
         public Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
-return instances.guestsOf(envId);
-}
+            return instances.guestsOf(envId);
+        }
 
-@Override
-public Optional<AttachedDisk> attachedDisk(String instanceId, String volumeId) {
+        @Override
+        public Optional<AttachedDisk> attachedDisk(String instanceId, String volumeId) {
             return instances.attachedDisk(instanceId, volumeId);
         }
 

@@ -159,11 +159,11 @@ public final class Volumes implements BootResources.Volumes {
 
     @Override
     public Map<WorkloadSpec, GuestChannel> guestsOf(String envId) {
-return node.guests().guestsOf(envId);
-}
+        return node.guests().guestsOf(envId);
+    }
 
-@Override
-public void started(String instanceId) {
+    @Override
+    public void started(String instanceId) {
         notifyHeldVolumes(instanceId, Status.IN_USE);
     }
 

@@ -28,7 +28,8 @@ class GuestConfigsTest {
                 Workloads.of("inst_AB").argv(new String[0]).spec(),
                 root("app", List.of("/bin/a"), List.of("b")),
                 DISK,
-                7, null);
+                7,
+                null);
         assertThat(config.process().argv()).containsExactly("/bin/a", "b");
         assertThat(config.process().workdir()).isEqualTo("/srv");
         assertThat(config.process().uid()).isEqualTo(1000);
@@ -79,7 +80,8 @@ class GuestConfigsTest {
                         new WorkloadSpec.Startup(120, 8080, true),
                         8080)
                 .workload();
-        return GuestConfigs.of(Objects.requireNonNull(spec), root(null, List.of("/entry"), List.of("cmd")), DISK, 10, null)
+        return GuestConfigs.of(
+                        Objects.requireNonNull(spec), root(null, List.of("/entry"), List.of("cmd")), DISK, 10, null)
                 .process();
     }
 
@@ -146,7 +148,8 @@ class GuestConfigsTest {
     @Test
     void anUnknownUserAndAnEmptyCommandAreRefused() {
         WorkloadSpec spec = Workloads.of("inst_1").argv(new String[0]).spec();
-        assertThatThrownBy(() -> GuestConfigs.of(spec, root("nobody-here", List.of("/bin/a"), List.of()), DISK, 10, null))
+        assertThatThrownBy(
+                        () -> GuestConfigs.of(spec, root("nobody-here", List.of("/bin/a"), List.of()), DISK, 10, null))
                 .hasMessage("driver_start_failed/user_unresolved");
         assertThatThrownBy(() -> GuestConfigs.of(spec, root("app", List.of(), List.of()), DISK, 10, null))
                 .hasMessage("driver_start_failed/config_invalid");

@@ -45,7 +45,8 @@ class RedactorTest {
 
         assertThat(settings.apply("Bookshelf production database: sunshine postgres k3j4h5g6f7".getBytes(UTF_8)))
                 .asString(UTF_8)
-                .isEqualTo("Bookshelf production database: [redacted:ADMIN] [redacted:DB_PASSWORD] [redacted:BUCKET_NAME]");
+                .isEqualTo(
+                        "Bookshelf production database: [redacted:ADMIN] [redacted:DB_PASSWORD] [redacted:BUCKET_NAME]");
     }
 
     private String redact(String line) {

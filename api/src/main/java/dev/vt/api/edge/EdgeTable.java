@@ -157,8 +157,41 @@ public record EdgeTable(
         }
 
         /** Creates a route without {@code sharedIpv4}. */
-        public Route(String routeId, String orgId, String envId, String kind, @Nullable String hostname, int listenPort, String proxyProtocol, List<String> proxyTlvs, boolean allowNoSni, String balance, @Nullable Integer maxConnections, @Nullable Boolean terminateOnDelete, @Nullable String ipv4, @Nullable String pathPrefix, @Nullable HttpOptions options, List<Backend> backends) {
-            this(routeId, orgId, envId, kind, hostname, listenPort, proxyProtocol, proxyTlvs, allowNoSni, balance, maxConnections, terminateOnDelete, ipv4, pathPrefix, options, backends, false);
+        public Route(
+                String routeId,
+                String orgId,
+                String envId,
+                String kind,
+                @Nullable String hostname,
+                int listenPort,
+                String proxyProtocol,
+                List<String> proxyTlvs,
+                boolean allowNoSni,
+                String balance,
+                @Nullable Integer maxConnections,
+                @Nullable Boolean terminateOnDelete,
+                @Nullable String ipv4,
+                @Nullable String pathPrefix,
+                @Nullable HttpOptions options,
+                List<Backend> backends) {
+            this(
+                    routeId,
+                    orgId,
+                    envId,
+                    kind,
+                    hostname,
+                    listenPort,
+                    proxyProtocol,
+                    proxyTlvs,
+                    allowNoSni,
+                    balance,
+                    maxConnections,
+                    terminateOnDelete,
+                    ipv4,
+                    pathPrefix,
+                    options,
+                    backends,
+                    false);
         }
 
         /** Creates a route that is served over IPv6 only. */
@@ -196,7 +229,24 @@ public record EdgeTable(
         }
 
         public Route withSharedIpv4(boolean shared) {
-            return new Route(routeId, orgId, envId, kind, hostname, listenPort, proxyProtocol, proxyTlvs, allowNoSni, balance, maxConnections, terminateOnDelete, ipv4, pathPrefix, options, backends, shared);
+            return new Route(
+                    routeId,
+                    orgId,
+                    envId,
+                    kind,
+                    hostname,
+                    listenPort,
+                    proxyProtocol,
+                    proxyTlvs,
+                    allowNoSni,
+                    balance,
+                    maxConnections,
+                    terminateOnDelete,
+                    ipv4,
+                    pathPrefix,
+                    options,
+                    backends,
+                    shared);
         }
     }
 

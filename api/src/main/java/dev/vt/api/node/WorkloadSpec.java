@@ -206,7 +206,14 @@ public record WorkloadSpec(
         }
 
         /** Without bind mounts. */
-        public Process(List<String> argv, @Nullable String workdir, Map<String, String> vars, @Nullable String user, List<Prestart> prestart, @Nullable List<String> args, List<File> files) {
+        public Process(
+                List<String> argv,
+                @Nullable String workdir,
+                Map<String, String> vars,
+                @Nullable String user,
+                List<Prestart> prestart,
+                @Nullable List<String> args,
+                List<File> files) {
             this(argv, workdir, vars, user, prestart, args, files, List.of());
         }
 
@@ -444,7 +451,8 @@ public record WorkloadSpec(
      * @param subpath empty for the whole volume
      */
     @JsonNaming(SnakeCaseStrategy.class)
-    public record Bind(String volumePath, String subpath, String path, boolean readOnly, boolean file, boolean shared) {}
+    public record Bind(
+            String volumePath, String subpath, String path, boolean readOnly, boolean file, boolean shared) {}
 
     /**
      * How an instance is stopped and restarted.

@@ -28,9 +28,9 @@ record EdgeTableSource(StateReader state, SleepPools sleepPools) implements Sour
     @Override
     public Sources.EdgeContent current() {
         return state.read(handle -> {
-EdgeSection edge = ConfigWatch.asOf(handle).edge();
-return new Sources.EdgeContent(settings(edge), routes(handle, edge));
-});
+            EdgeSection edge = ConfigWatch.asOf(handle).edge();
+            return new Sources.EdgeContent(settings(edge), routes(handle, edge));
+        });
     }
 
     /** Leaves out routes whose hostname is not verified yet. */
@@ -42,11 +42,12 @@ return new Sources.EdgeContent(settings(edge), routes(handle, edge));
         List<EdgeTable.Route> routes = new ArrayList<>();
         Routes.served(handle)
                 .forEach(route -> routes.add(route(
-                        route,
-                        ipv4.get(Objects.requireNonNull(route.row().envId())),
-                        backends.getOrDefault(route.id(), List.of()),
-                        sleepers,
-                        regions).withSharedIpv4(route.usesSharedIpv4(edge.sharedPorts()))));
+                                route,
+                                ipv4.get(Objects.requireNonNull(route.row().envId())),
+                                backends.getOrDefault(route.id(), List.of()),
+                                sleepers,
+                                regions)
+                        .withSharedIpv4(route.usesSharedIpv4(edge.sharedPorts()))));
         // The order that edges use, independent of the database collation.
         routes.sort(Comparator.comparing(EdgeTable.Route::routeId));
         return routes;

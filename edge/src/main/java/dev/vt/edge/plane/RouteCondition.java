@@ -28,7 +28,8 @@ public enum RouteCondition {
     public record Facts(boolean held, Set<String> unboundRoutes, Set<Integer> failedHttpPorts, HttpStatus http) {
         public static Facts of(Relay relay, HttpStatus http) {
             Set<Integer> failedHttpPorts = relay.table().http().ports().stream()
-                    .filter(port -> relay.isHttpPortFailed(port == EdgeTable.Route.PLAIN_PORT ? relay.table().plainPort() : port))
+                    .filter(port -> relay.isHttpPortFailed(
+                            port == EdgeTable.Route.PLAIN_PORT ? relay.table().plainPort() : port))
                     .collect(Collectors.toUnmodifiableSet());
             return new Facts(relay.isHeld(), relay.unboundRoutes(), failedHttpPorts, http);
         }

@@ -205,7 +205,7 @@ public final class TableFollower implements AutoCloseable {
                             .setTakesChanges(true)
                             .setServesHttp(true)
                             .setTakesHttpOptions(true)
-.setServesSharedPorts(true)
+                            .setServesSharedPorts(true)
                             .setTakesPings(true)
                             .setTakesServers(true))
                     .build());

@@ -46,7 +46,8 @@ final class UdpFlows {
         this.max = max;
     }
 
-    @Nullable UdpFlow find(Route route, Client client) {
+    @Nullable
+    UdpFlow find(Route route, Client client) {
         SequencedMap<Client, UdpFlow> flows = byRoute.get(route.id());
         return flows == null ? null : flows.get(client);
     }
@@ -90,7 +91,11 @@ final class UdpFlows {
     }
 
     void removeIf(Predicate<UdpFlow> ended) {
-        byRoute.values().stream().flatMap(flows -> flows.values().stream()).filter(ended).toList().forEach(this::remove);
+        byRoute.values().stream()
+                .flatMap(flows -> flows.values().stream())
+                .filter(ended)
+                .toList()
+                .forEach(this::remove);
         byRoute.values().removeIf(Map::isEmpty);
     }
 

@@ -77,7 +77,10 @@ final class UdpListeners {
         });
         open.keySet().retainAll(wanted);
         failed.retainAll(wanted);
-        routes.values().stream().map(Route::id).filter(id -> !bound.contains(id)).forEach(unbound::add);
+        routes.values().stream()
+                .map(Route::id)
+                .filter(id -> !bound.contains(id))
+                .forEach(unbound::add);
         return Set.copyOf(unbound);
     }
 
@@ -93,7 +96,9 @@ final class UdpListeners {
     }
 
     private List<InetAddress> ofHost(boolean ipv4) {
-        return hostAddresses.stream().filter(address -> (address instanceof Inet4Address) == ipv4).toList();
+        return hostAddresses.stream()
+                .filter(address -> (address instanceof Inet4Address) == ipv4)
+                .toList();
     }
 
     private boolean listen(InetSocketAddress local, Route route, Selector selector) {
@@ -116,9 +121,12 @@ final class UdpListeners {
 
     private static SelectionKey bind(InetSocketAddress local, Selector selector) throws IOException {
         DatagramChannel channel = DatagramChannel.open(
-                local.getAddress() instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
+                local.getAddress() instanceof Inet4Address
+                        ? StandardProtocolFamily.INET
+                        : StandardProtocolFamily.INET6);
         try {
-            // A successor binds beside this process. On port 53 that would also split the queries with the edge's own name server.
+            // A successor binds beside this process. On port 53 that would also split the queries with the edge's own
+            // name server.
             return channel.setOption(StandardSocketOptions.SO_REUSEPORT, local.getPort() != DNS)
                     .bind(local)
                     .configureBlocking(false)

@@ -118,7 +118,8 @@ final class UdpRelay implements AutoCloseable {
                 && key.isValid()
                 && key.attachment() instanceof Route route
                 && route.id().equals(flow.route.id())
-                && route.backends().stream().anyMatch(backend -> backend.address().equals(flow.backend.address()));
+                && route.backends().stream()
+                        .anyMatch(backend -> backend.address().equals(flow.backend.address()));
     }
 
     private void run() {

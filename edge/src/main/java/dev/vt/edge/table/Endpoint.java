@@ -9,8 +9,9 @@ import java.util.Comparator;
  */
 public record Endpoint(int port, String address, boolean udp) implements Comparable<Endpoint> {
     private static final String ANY_IPV4 = "0.0.0.0";
-    private static final Comparator<Endpoint> ORDER =
-            Comparator.comparingInt(Endpoint::port).thenComparing(Endpoint::address).thenComparing(Endpoint::udp);
+    private static final Comparator<Endpoint> ORDER = Comparator.comparingInt(Endpoint::port)
+            .thenComparing(Endpoint::address)
+            .thenComparing(Endpoint::udp);
 
     /** A TCP endpoint. */
     public Endpoint(int port, String address) {

@@ -16,8 +16,8 @@ final class HttpEndpoints {
         Map<Endpoint, PortTable> all = new HashMap<>(l4);
         for (int port : http.ports()) {
             if (port != EdgeTable.Route.PLAIN_PORT) {
-add(all, new PortTable.Tls(port, RouteNames.NONE, Optional.empty()));
-}
+                add(all, new PortTable.Tls(port, RouteNames.NONE, Optional.empty()));
+            }
         }
         add(all, new PortTable.PlainHttp(plainPort));
         return all;

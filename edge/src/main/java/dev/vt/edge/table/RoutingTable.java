@@ -53,7 +53,9 @@ public record RoutingTable(
 
     /** Returns the TCP endpoints to listen on, sorted. */
     public SortedSet<Endpoint> endpoints() {
-        return ports.keySet().stream().filter(endpoint -> !endpoint.udp()).collect(Collectors.toCollection(TreeSet::new));
+        return ports.keySet().stream()
+                .filter(endpoint -> !endpoint.udp())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The port that answers ACME challenges and redirects to HTTPS. */

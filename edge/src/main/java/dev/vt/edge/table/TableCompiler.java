@@ -199,9 +199,9 @@ public final class TableCompiler {
             return new PortTable.Tcp(endpoint.port(), first);
         }
         if (first.kind() == Route.Kind.UDP) {
-return new PortTable.Udp(endpoint.port(), first, byName);
-}
-boolean takesAll = byName.size() == 1 && first.allowNoSni();
+            return new PortTable.Udp(endpoint.port(), first, byName);
+        }
+        boolean takesAll = byName.size() == 1 && first.allowNoSni();
         return new PortTable.Tls(endpoint.port(), byName, takesAll ? Optional.of(first) : Optional.empty());
     }
 
@@ -215,10 +215,10 @@ boolean takesAll = byName.size() == 1 && first.allowNoSni();
             all.add(Endpoint.sharedIpv4(source.listenPort()));
         }
         if (source.ipv4() instanceof String ipv4) {
-        if (!(literal(ipv4) instanceof Inet4Address address) || address.isAnyLocalAddress()) {
-            throw invalid(source, "ipv4");
-        }
-        all.add(new Endpoint(source.listenPort(), ipv4));
+            if (!(literal(ipv4) instanceof Inet4Address address) || address.isAnyLocalAddress()) {
+                throw invalid(source, "ipv4");
+            }
+            all.add(new Endpoint(source.listenPort(), ipv4));
         }
         if (source.kind().equals(EdgeTable.Route.UDP)) {
             all.replaceAll(Endpoint::overUdp);
@@ -231,7 +231,7 @@ boolean takesAll = byName.size() == 1 && first.allowNoSni();
             case "tls_passthrough" -> Route.Kind.TLS_PASSTHROUGH;
             case "tcp_raw" -> Route.Kind.TCP_RAW;
             case EdgeTable.Route.UDP -> Route.Kind.UDP;
-case HTTP -> Route.Kind.HTTP;
+            case HTTP -> Route.Kind.HTTP;
             default -> throw invalid(route, "kind");
         };
         if (route.listenPort() < 1 || route.listenPort() > 65535) {

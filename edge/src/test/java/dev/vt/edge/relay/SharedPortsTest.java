@@ -73,7 +73,8 @@ class SharedPortsTest {
     }
 
     private static UdpRelay udpRelay(int flows, Duration idle) {
-        return new UdpRelay(() -> SETTINGS, ConnectionObserver.none(), new UdpRelay.Bounds(flows, idle, Duration.ofMillis(20)));
+        return new UdpRelay(
+                () -> SETTINGS, ConnectionObserver.none(), new UdpRelay.Bounds(flows, idle, Duration.ofMillis(20)));
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
@@ -85,24 +86,37 @@ class SharedPortsTest {
     }
 
     private static int flows(RoutingTable table, String id) {
-        return table.routes().filter(route -> route.id().equals(id)).findFirst().orElseThrow().state().open();
+        return table.routes()
+                .filter(route -> route.id().equals(id))
+                .findFirst()
+                .orElseThrow()
+                .state()
+                .open();
     }
 
     @Test
     void tcpAndUdpShareAPortNumberOnBothFamilies() throws Exception {
         DatagramSocket backend = socket(IPV6, 0);
-        try (Relay relay = new Relay(SETTINGS, ConnectionObserver.none()); ServerSocket server = new ServerSocket(0, 1, IPV6)) {
+        try (Relay relay = new Relay(SETTINGS, ConnectionObserver.none());
+                ServerSocket server = new ServerSocket(0, 1, IPV6)) {
             server.setSoTimeout((int) WAIT.toMillis());
             relay.apply(compile(Tables.revision(1).tcp("rt_a", port, server.getLocalPort())));
             assertThatThrownBy(() -> new Socket(IPV4, port).close()).isInstanceOf(ConnectException.class);
 
-            relay.apply(compile(Tables.revision(2).tcp("rt_a", port, server.getLocalPort()).sharedIpv4().udp("rt_b", port, backend.getLocalPort()).sharedIpv4()));
-            try (Socket client = new Socket(IPV4, port); Socket accepted = server.accept()) {
+            relay.apply(compile(Tables.revision(2)
+                    .tcp("rt_a", port, server.getLocalPort())
+                    .sharedIpv4()
+                    .udp("rt_b", port, backend.getLocalPort())
+                    .sharedIpv4()));
+            try (Socket client = new Socket(IPV4, port);
+                    Socket accepted = server.accept()) {
                 client.getOutputStream().write(7);
                 assertThat(accepted.getInputStream().read()).isEqualTo(7);
             }
             DatagramSocket first = client(IPV4, port);
-            assertThat(echo(first, backend, "x")).isEqualTo(echo(first, backend, "x".repeat(60_000))).isNotEqualTo(echo(client(IPV6, port), backend, "other"));
+            assertThat(echo(first, backend, "x"))
+                    .isEqualTo(echo(first, backend, "x".repeat(60_000)))
+                    .isNotEqualTo(echo(client(IPV6, port), backend, "other"));
 
             relay.suspend();
             assertThat(flows(relay.table(), "rt_b")).isZero();
@@ -113,8 +127,13 @@ class SharedPortsTest {
 
     @Test
     void aPortThatIsTakenOnIpv4FailsItsRouteButNotTheEdge() throws Exception {
-        try (Relay relay = new Relay(SETTINGS, ConnectionObserver.none()); ServerSocket _ = new ServerSocket(port, 1, IPV4)) {
-            relay.apply(compile(Tables.revision(1).tcp("rt_a", port).sharedIpv4().udp("rt_b", port).sharedIpv4()));
+        try (Relay relay = new Relay(SETTINGS, ConnectionObserver.none());
+                ServerSocket _ = new ServerSocket(port, 1, IPV4)) {
+            relay.apply(compile(Tables.revision(1)
+                    .tcp("rt_a", port)
+                    .sharedIpv4()
+                    .udp("rt_b", port)
+                    .sharedIpv4()));
             assertThat(relay.unboundRoutes()).containsExactly("rt_a");
             assertThat(relay.failedPorts()).isEmpty();
         }
@@ -155,7 +174,10 @@ class SharedPortsTest {
     void theLimitsEvictTheLeastRecentlyUsedFlowOfTheLargestRoute() throws Exception {
         DatagramSocket backend = socket(IPV6, 0);
         int quietPort = TestPorts.reserve();
-        RoutingTable table = compile(Tables.revision(1).udp("rt_busy", port, backend.getLocalPort()).udp("rt_quiet", quietPort, backend.getLocalPort()).last(1, false));
+        RoutingTable table = compile(Tables.revision(1)
+                .udp("rt_busy", port, backend.getLocalPort())
+                .udp("rt_quiet", quietPort, backend.getLocalPort())
+                .last(1, false));
         try (UdpRelay relay = udpRelay(4, WAIT)) {
             relay.serve(table);
             echo(client(IPV6, quietPort), backend, "first");

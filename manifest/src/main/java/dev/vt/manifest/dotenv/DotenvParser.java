@@ -66,7 +66,8 @@ final class DotenvParser {
         int start = line;
         Matcher inherited = at(INHERITED);
         if (compose != null && inherited.lookingAt()) {
-            Optional.ofNullable(outer.get(inherited.group(1))).ifPresent(value -> values.put(inherited.group(1), value));
+            Optional.ofNullable(outer.get(inherited.group(1)))
+                    .ifPresent(value -> values.put(inherited.group(1), value));
             advanceTo(inherited.end());
             return;
         }
@@ -104,7 +105,9 @@ final class DotenvParser {
         DotenvValue value = new DotenvValue(key, start, values, warnings::add);
         char first = position < text.length() ? text.charAt(position) : '\n';
         if (compose != null && first != '\'') {
-            values.put(key, value.asCompose(first == '"' ? quoted(key, first) : restOfLine(), first == '"', outer, compose));
+            values.put(
+                    key,
+                    value.asCompose(first == '"' ? quoted(key, first) : restOfLine(), first == '"', outer, compose));
             return;
         }
         values.put(

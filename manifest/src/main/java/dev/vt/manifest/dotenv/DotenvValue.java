@@ -68,15 +68,21 @@ record DotenvValue(String key, int line, Map<String, String> earlier, Consumer<D
     String asCompose(String raw, boolean quoted, Map<String, String> outer, Dotenv.Expansion expansion) {
         String text = !quoted
                 ? raw
-                : DOUBLE_QUOTED.matcher(raw).replaceAll(match -> Matcher.quoteReplacement(
-                        match.group().startsWith("\\") ? unescape(match.group()).replace("$", "$$") : match.group()));
+                : DOUBLE_QUOTED
+                        .matcher(raw)
+                        .replaceAll(match -> Matcher.quoteReplacement(
+                                match.group().startsWith("\\")
+                                        ? unescape(match.group()).replace("$", "$$")
+                                        : match.group()));
         if (!quoted && raw.startsWith("#")) {
             warn("starts with #, which Docker Compose does not read as a comment here");
         }
         Map<String, String> variables = new HashMap<>(earlier);
         variables.putAll(outer);
         return limited(expansion.apply(
-                text, variables, () -> warn("has a $ before a variable that is not set, which is removed; " + SINGLE_QUOTES)));
+                text,
+                variables,
+                () -> warn("has a $ before a variable that is not set, which is removed; " + SINGLE_QUOTES)));
     }
 
     private String replace(Pattern special, String raw) {

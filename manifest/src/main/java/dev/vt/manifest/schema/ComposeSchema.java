@@ -24,7 +24,10 @@ public final class ComposeSchema {
             key("publish", TEXTS, "Private ports that get a route, as SERVICE:PORT."),
             key("accept", TEXTS, "Differences from Docker that do not stop a deploy."),
             key("secrets_for", TEXTS, "Environments in which a deploy stores the secrets of the files."),
-            key("storage", new MapShape("mount source", Pattern.compile(".+"), TEXT, 0, 4096), "Volume and subpath of each mount."));
+            key(
+                    "storage",
+                    new MapShape("mount source", Pattern.compile(".+"), TEXT, 0, 4096),
+                    "Volume and subpath of each mount."));
 
     private ComposeSchema() {}
 }

@@ -26,7 +26,8 @@ public final class ManifestSchema {
     public static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
     public static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]{0,127}");
 
-    public static final Pattern ALIAS = Pattern.compile("[a-z0-9_][a-z0-9_-]{0,62}(?:\\.[a-z0-9_][a-z0-9_-]{0,62}){0,7}");
+    public static final Pattern ALIAS =
+            Pattern.compile("[a-z0-9_][a-z0-9_-]{0,62}(?:\\.[a-z0-9_][a-z0-9_-]{0,62}){0,7}");
 
     /** An OCI reference; a digest must be SHA-256. */
     public static final Pattern IMAGE_REF = Pattern.compile(
@@ -73,16 +74,16 @@ public final class ManifestSchema {
             "The app that this manifest belongs to.");
 
     private static final Shape BUILD = table(
-                                            key(
-                                                    "context",
-                                                    text(1, 1024),
-                                                    "Directory to build, relative to the manifest. Defaults to that of the manifest."),
-                                            key(
-                                                    "dockerfile",
-                                                    text(1, 1024),
-                                                    "File to build, relative to the context. Defaults to Dockerfile or Containerfile."),
-                                            key("target", text(1, 128), "Stage of the Dockerfile to build."),
-                                            key("args", VARS, "Build arguments. Must not contain secrets."));
+            key(
+                    "context",
+                    text(1, 1024),
+                    "Directory to build, relative to the manifest. Defaults to that of the manifest."),
+            key(
+                    "dockerfile",
+                    text(1, 1024),
+                    "File to build, relative to the context. Defaults to Dockerfile or Containerfile."),
+            key("target", text(1, 128), "Stage of the Dockerfile to build."),
+            key("args", VARS, "Build arguments. Must not contain secrets."));
 
     private static final KnownKey ALIASES = key(
             "aliases",
@@ -93,8 +94,12 @@ public final class ManifestSchema {
             "copy",
             new ListShape(
                     table(
-                            key("source", text(1, 1024), "File or directory, relative to the manifest. Absent if the image already has it."),
-                            key("path", text(1, 1024), "Absolute path in the guest.").mandatory()),
+                            key(
+                                    "source",
+                                    text(1, 1024),
+                                    "File or directory, relative to the manifest. Absent if the image already has it."),
+                            key("path", text(1, 1024), "Absolute path in the guest.")
+                                    .mandatory()),
                     1,
                     64),
             "Project files that vt deploy adds to the image. In a volume, they replace only files that the process has not changed.");
@@ -250,12 +255,12 @@ public final class ManifestSchema {
                     key(
                                     "timeout_seconds",
                                     new IntegerShape(1, 86_400),
- "Time limit of one check. Must not exceed the interval, except for a command check.")
+                                    "Time limit of one check. Must not exceed the interval, except for a command check.")
                             .or(2),
                     key(
                                     "grace_period_seconds",
                                     new IntegerShape(0, 86_400),
- "Time after start-up during which failed checks are ignored.")
+                                    "Time after start-up during which failed checks are ignored.")
                             .or(10),
                     key(
                                     "success_threshold",
@@ -265,7 +270,7 @@ public final class ManifestSchema {
                     key(
                                     "failure_threshold",
                                     new IntegerShape(1, 10_000),
- "Number of failed checks after which the instance is not ready.")
+                                    "Number of failed checks after which the instance is not ready.")
                             .or(3)),
             "Readiness check. Without one, an instance is ready when it has run for 2 s and its ports accept connections.");
 
@@ -282,7 +287,10 @@ public final class ManifestSchema {
                                             .mandatory(),
                                     key("read_only", new FlagShape(), "Mount the volume read-only.")
                                             .or(false),
-                                    key("subpath", text(1, 512), "Mount only this relative path of the volume. It is created if missing."),
+                                    key(
+                                            "subpath",
+                                            text(1, 512),
+                                            "Mount only this relative path of the volume. It is created if missing."),
                                     key("file", new FlagShape(), "The subpath is a file, not a directory."),
                                     unsupported("host", "declare a volume under [[volumes]] and mount that"),
                                     unsupported("host_path", "declare a volume under [[volumes]] and mount that"),
@@ -395,7 +403,10 @@ public final class ManifestSchema {
                             new IntegerShape(0, 10),
                             "Maximum number of instances below the desired count during a rollout.")
                     .or(0),
-            key("startup_timeout_seconds", new IntegerShape(5, 86_400), "Time limit for a new instance to become ready.")
+            key(
+                            "startup_timeout_seconds",
+                            new IntegerShape(5, 86_400),
+                            "Time limit for a new instance to become ready.")
                     .or(120),
             key(
                             "progress_timeout_seconds",
@@ -464,7 +475,7 @@ public final class ManifestSchema {
                                             "Image of this process. Defaults to that of the app."),
                                     key(
                                                     "depends_on",
- new ListShape(PROCESS_NAME, 0, 64),
+                                                    new ListShape(PROCESS_NAME, 0, 64),
                                                     "Processes that must be ready before a new version of this one starts. One whose restart policy is never must have exited with code 0.")
                                             .outsideGroupHash(),
                                     key(
@@ -507,7 +518,10 @@ public final class ManifestSchema {
                                     PROCESS_DEPLOY.outsideGroupHash(),
                                     ALIASES,
                                     COPY,
-                                    key("build", BUILD, "How vt deploy builds the image of this process on your machine.")),
+                                    key(
+                                            "build",
+                                            BUILD,
+                                            "How vt deploy builds the image of this process on your machine.")),
                             1,
                             64),
                     "One table per process type.")
@@ -542,7 +556,10 @@ public final class ManifestSchema {
                                                                     "f2fs", "use ext4")),
                                                     "File system.")
                                             .or("ext4"),
-                                    key("shared", new FlagShape(), "Let several processes, replicas and tasks of the environment mount the volume."),
+                                    key(
+                                            "shared",
+                                            new FlagShape(),
+                                            "Let several processes, replicas and tasks of the environment mount the volume."),
                                     BACKUP_ENABLED),
                             0,
                             128),
@@ -649,7 +666,7 @@ public final class ManifestSchema {
                                                                     List.of("name", "filesystem", "shared")),
                                                             0,
                                                             128),
- "Overrides of volumes, by name."),
+                                                    "Overrides of volumes, by name."),
                                             ROUTES),
                                     List.of("schema_version", "app", "image", "environments")),
                             0,
@@ -672,7 +689,9 @@ public final class ManifestSchema {
             VOLUMES,
             ROUTES,
             ENVIRONMENTS,
-            unsupported("compose", "only the CLI reads a Compose file; use vt deploy, or the output of vt manifest convert"),
+            unsupported(
+                    "compose",
+                    "only the CLI reads a Compose file; use vt deploy, or the output of vt manifest convert"),
             unsupported("build", "build the image separately and set image.ref"));
 
     /** The keys of one process. */

@@ -81,7 +81,12 @@ public final class FilterTable {
         }
         verdicts("to", input::ipv6);
         verdicts("from", input::ipv6Sources);
-        out.chain("from_host", List.of("ip6 daddr . tcp dport @routed accept", "ip6 daddr . udp dport @routed_udp accept", drop(Rule.UNROUTED_PORT)));
+        out.chain(
+                "from_host",
+                List.of(
+                        "ip6 daddr . tcp dport @routed accept",
+                        "ip6 daddr . udp dport @routed_udp accept",
+                        drop(Rule.UNROUTED_PORT)));
         limits();
         new EgressRules(input, out).write();
         out.chain("forward_ipv4", forwardIpv4());
@@ -119,8 +124,11 @@ public final class FilterTable {
         List<String> rules = new ArrayList<>();
         String members = "ip6 " + peer + " @members_" + env.envId();
         // Shared volumes work even where instances may not reach each other. Their server checks each client.
-env.members().stream().filter(member -> !env.internal() && member.process().equals(SharedVolumes.SERVER)).forEach(server -> rules.add(members + " ip6 daddr " + Ipv6Prefix.parse(server.address()).address() + " tcp dport 2049-2050 accept"));
-rules.add(members + " " + (env.internal() ? "accept" : drop(Rule.INTERNAL_DISABLED)));
+        env.members().stream()
+                .filter(member -> !env.internal() && member.process().equals(SharedVolumes.SERVER))
+                .forEach(server -> rules.add(members + " ip6 daddr "
+                        + Ipv6Prefix.parse(server.address()).address() + " tcp dport 2049-2050 accept"));
+        rules.add(members + " " + (env.internal() ? "accept" : drop(Rule.INTERNAL_DISABLED)));
         for (Allowance allowance : network.allowances()) {
             String here = inbound ? allowance.toEnvId() : allowance.fromEnvId();
             String there = inbound ? allowance.fromEnvId() : allowance.toEnvId();

@@ -35,7 +35,8 @@ final class QueryAnswers {
 
     /** Returns whether the question is in the cluster's zone or for the address of an alias. Others are forwarded upstream. */
     static boolean isOurs(Zone zone, Ipv6Prefix client, Record question) {
-        return question.getName().subdomain(ZONE) || aliasTarget(zone, client, question).isPresent();
+        return question.getName().subdomain(ZONE)
+                || aliasTarget(zone, client, question).isPresent();
     }
 
     private static Optional<String> aliasTarget(Zone zone, Ipv6Prefix client, Record question) {
@@ -57,7 +58,9 @@ final class QueryAnswers {
                 : question.getName().relativize(ZONE).toString(true).toLowerCase(Locale.ROOT);
         Matcher service = SERVICE.matcher(relative);
         Optional<Integer> port = service.matches() ? Optional.of(Integer.valueOf(service.group(1))) : Optional.empty();
-        String target = service.matches() ? service.group(2) : aliasTarget(zone, client, question).orElse(relative);
+        String target = service.matches()
+                ? service.group(2)
+                : aliasTarget(zone, client, question).orElse(relative);
         if (!(zone.lookUp(client, target) instanceof Zone.Answer.Found found)
                 || port.map(wanted -> !found.ports().contains(wanted)).orElse(false)) {
             // The apex exists, without addresses.

@@ -50,7 +50,7 @@ public final class Zone {
     private final long ttlSeconds;
     private final long negativeTtlSeconds;
     private final Map<String, List<Name>> names = new HashMap<>();
-    
+
     /** The name of a process, by environment id and its short name or alias. */
     private final Map<List<String>, String> aliases = new HashMap<>();
 

@@ -41,7 +41,7 @@ class FilterTableTest {
                                 List.of(new Member("inst_3", "db", "fd00:0:0:0:101::2", true, List.of(5432))))),
                 List.of(
                         new RoutedPort("fd00:0:0:0:101::1", 53, false, true),
-new RoutedPort("fd00:0:0:0:101::1", 8080, false),
+                        new RoutedPort("fd00:0:0:0:101::1", 8080, false),
                         new RoutedPort("fd00:0:0:0:101::1", 8443, true)),
                 List.of(new Allowance("env_a", "env_b", 5432)),
                 List.of("192.0.2.1", "fd99::1"));

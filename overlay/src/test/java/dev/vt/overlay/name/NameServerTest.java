@@ -112,7 +112,8 @@ class NameServerTest {
     void aliasesAndShortNamesResolveOnlyInTheirEnvironment() {
         Zone named = zoneOf(
                 new Member("inst_j", "jobs", JOBS.address(), true, List.of()),
-                new Member("inst_1", "web", WEB.address(), true, List.of(), null, null, List.of("my_web", "web.local")));
+                new Member(
+                        "inst_1", "web", WEB.address(), true, List.of(), null, null, List.of("my_web", "web.local")));
 
         for (String name : List.of("my_web.e.a.o.vt.internal.", "web.local.", "web.")) {
             assertThat(addresses(ask(named, JOBS, name, Type.AAAA, 0))).containsExactly(WEB_PROCESS);

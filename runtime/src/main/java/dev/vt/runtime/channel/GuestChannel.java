@@ -121,7 +121,8 @@ public interface GuestChannel extends AutoCloseable {
     void thaw(String fsUuid);
 
     /** Asks the server of shared volumes to admit one boot of a client. Returns false if it does not serve them now. */
-    default boolean share(String address, String bootId, List<VolumeBinds.Share> shares, Duration timeout) throws InterruptedException {
+    default boolean share(String address, String bootId, List<VolumeBinds.Share> shares, Duration timeout)
+            throws InterruptedException {
         return false;
     }
 

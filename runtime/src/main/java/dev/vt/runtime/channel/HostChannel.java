@@ -234,8 +234,10 @@ final class HostChannel implements GuestChannel {
     }
 
     @Override
-    public boolean share(String address, String bootId, List<VolumeBinds.Share> shares, Duration timeout) throws InterruptedException {
-        ObjectNode document = Json.object().put("type", "share").put("address", address).put("boot_id", bootId);
+    public boolean share(String address, String bootId, List<VolumeBinds.Share> shares, Duration timeout)
+            throws InterruptedException {
+        ObjectNode document =
+                Json.object().put("type", "share").put("address", address).put("boot_id", bootId);
         document.set("shares", Json.toTree(shares));
         return link.messages().request(document, timeout).path("ok").asBoolean();
     }

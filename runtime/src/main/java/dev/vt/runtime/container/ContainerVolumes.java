@@ -79,15 +79,22 @@ final class ContainerVolumes implements HostVolumes {
         for (VolumeBinds.Share share : binds.shares()) {
             Path device = specs.apply(binds.serverId()).stream()
                     .flatMap(server -> server.disks().stream())
-                    .filter(disk -> disk.hostMount() instanceof VmSpec.HostMount mount && mount.path().equals(share.path()))
+                    .filter(disk -> disk.hostMount() instanceof VmSpec.HostMount mount
+                            && mount.path().equals(share.path()))
                     .map(VmSpec.Disk::path)
                     .findFirst()
-                    .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "mount_failed", "no container holds the shared volume", null));
+                    .orElseThrow(() -> new VmDriverException(
+                            Kind.TRANSIENT, "mount_failed", "no container holds the shared volume", null));
             String loop = requireLoopDevice(binds.serverId(), device);
             argv.addAll(List.of("--share", loop, device.toString(), share.readOnly() ? "ro" : "rw", share.path()));
         }
         for (VolumeBinds.Mount mount : binds.mounts()) {
-            argv.addAll(List.of("--bind", mount.source(), mount.file() ? "file" : "dir", mount.readOnly() ? "ro" : "rw", mount.path()));
+            argv.addAll(List.of(
+                    "--bind",
+                    mount.source(),
+                    mount.file() ? "file" : "dir",
+                    mount.readOnly() ? "ro" : "rw",
+                    mount.path()));
         }
         return argv;
     }

@@ -34,7 +34,13 @@ final class LaunchCommand {
     }
 
     /** @param directory the container's run directory */
-    static List<String> of(VmSpec spec, Path directory, int firstUid, ContainerPrograms programs, OciRuntime runtime, List<String> bindArguments) {
+    static List<String> of(
+            VmSpec spec,
+            Path directory,
+            int firstUid,
+            ContainerPrograms programs,
+            OciRuntime runtime,
+            List<String> bindArguments) {
         List<String> argv = new ArrayList<>(List.of(
                 programs.launcher().toString(),
                 "--dir",

@@ -320,7 +320,9 @@ final class GuestBootTest {
             GuestStatus.Exited exited = events.await(GuestStatus.Exited.class);
             assertThat(exited.oom()).isTrue();
             assertThat(exited.signal()).contains(9);
-            assertThat(events.lines(LogRecord.Stream.SYSTEM)).as("the agent logs the exit").doesNotContain("oom_killed");
+            assertThat(events.lines(LogRecord.Stream.SYSTEM))
+                    .as("the agent logs the exit")
+                    .doesNotContain("oom_killed");
             assertThat(channel.hello().initVersion()).isNotEmpty();
         }
     }

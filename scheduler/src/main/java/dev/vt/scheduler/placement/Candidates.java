@@ -95,7 +95,8 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                         node -> "the VM must be placed on "
                                 + snapshot.node(only).map(NodeView::name).orElse(only));
             }
-            Set<String> regions = spec.sharesVolumes() ? Set.of() : spec.placement().regions();
+            Set<String> regions =
+                    spec.sharesVolumes() ? Set.of() : spec.placement().regions();
             if (!regions.isEmpty()) {
                 left = keep(
                         left,
@@ -181,16 +182,26 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                 }
             }
             if (spec.sharesVolumes()) {
-VolumeServer server = VolumeServer.of(snapshot, group.envId()).filter(VolumeServer::ready).orElse(null);
-if (server == null) {
-return blocked(Reasons.VOLUME_NOT_READY, VolumeServer.WAITING);
-}
-left = keep(left, node -> node.id().equals(server.nodeId()), Reasons.VOLUME_LOCALITY_NO_NODE, node -> "the shared volumes are on " + server.nodeId());
-if (left.isEmpty()) {
-return spec.inPlace() ? blocked(Reasons.VOLUME_CONSTRAINTS_INVALID, "the private and the shared volumes are on different nodes") : homeBlocked(server.nodeId());
-}
-}
-if (vm != null) {
+                VolumeServer server = VolumeServer.of(snapshot, group.envId())
+                        .filter(VolumeServer::ready)
+                        .orElse(null);
+                if (server == null) {
+                    return blocked(Reasons.VOLUME_NOT_READY, VolumeServer.WAITING);
+                }
+                left = keep(
+                        left,
+                        node -> node.id().equals(server.nodeId()),
+                        Reasons.VOLUME_LOCALITY_NO_NODE,
+                        node -> "the shared volumes are on " + server.nodeId());
+                if (left.isEmpty()) {
+                    return spec.inPlace()
+                            ? blocked(
+                                    Reasons.VOLUME_CONSTRAINTS_INVALID,
+                                    "the private and the shared volumes are on different nodes")
+                            : homeBlocked(server.nodeId());
+                }
+            }
+            if (vm != null) {
                 left = keepUnless(left, vm, Reasons.NETWORK_UNAVAILABLE);
                 if (left.isEmpty()) {
                     return blocked(

@@ -20,8 +20,9 @@ record MissingCapability(String ability, String fix) {
             case "secret_substitution" -> new MissingCapability("run processes with substitute_secrets", "upgrade vt");
 
             case "aliases_and_copies" -> new MissingCapability("run processes with aliases or copy", "upgrade vt");
-            case "volume_binds", "shared_volumes" -> new MissingCapability("mount shared volumes or parts of volumes", "upgrade vt");
-case "tasks" -> new MissingCapability("run tasks", "upgrade vt");
+            case "volume_binds", "shared_volumes" ->
+                new MissingCapability("mount shared volumes or parts of volumes", "upgrade vt");
+            case "tasks" -> new MissingCapability("run tasks", "upgrade vt");
 
             default -> new MissingCapability("provide " + capability, "enable a driver with that capability");
         };

@@ -143,7 +143,9 @@ public final class Placer {
                     Reasons.POLICY_MISSING,
                     "placement policy " + spec.placement().policy().name() + " does not exist");
         }
-        Candidates from = verdicts == null ? candidates.of(group.key(), spec, freed.instanceId()) : candidates.traced(group.key(), spec, freed.instanceId(), verdicts);
+        Candidates from = verdicts == null
+                ? candidates.of(group.key(), spec, freed.instanceId())
+                : candidates.traced(group.key(), spec, freed.instanceId(), verdicts);
         if (from.blocked() != null) {
             return from.blocked();
         }

@@ -47,11 +47,11 @@ public record GroupSpec(
     }
 
     /** Whether its instances mount shared volumes, and so must run beside their server. */
-public boolean sharesVolumes() {
-return capabilities.contains(SharedVolumes.CLIENT_CAPABILITY);
-}
+    public boolean sharesVolumes() {
+        return capabilities.contains(SharedVolumes.CLIENT_CAPABILITY);
+    }
 
-/** Whether its instances share the sleep pool of their node. */
+    /** Whether its instances share the sleep pool of their node. */
     public boolean sleeps() {
         return capabilities.contains(SLEEP);
     }

@@ -14,15 +14,17 @@ public record VolumeServer(String nodeId, List<String> volumeIds, boolean ready)
     public static final String WAITING = "starts when " + SharedVolumes.SERVER + " is ready";
 
     public static Optional<VolumeServer> of(Snapshot snapshot, String envId) {
-        GroupView group = snapshot.group(new GroupKey(envId, SharedVolumes.SERVER)).orElse(null);
+        GroupView group =
+                snapshot.group(new GroupKey(envId, SharedVolumes.SERVER)).orElse(null);
         GroupSpec spec = group == null ? null : group.spec();
         if (group == null || spec == null || !spec.inPlace()) {
             return Optional.empty();
         }
-        boolean ready = group.wanted() > 0 && group.instances().stream()
-                .anyMatch(instance -> instance.desired() == DesiredState.RUNNING
-                        && instance.status() == InstanceStatus.READY
-                        && instance.specHash().equals(spec.hash()));
+        boolean ready = group.wanted() > 0
+                && group.instances().stream()
+                        .anyMatch(instance -> instance.desired() == DesiredState.RUNNING
+                                && instance.status() == InstanceStatus.READY
+                                && instance.specHash().equals(spec.hash()));
         return snapshot.volume(spec.volumeIds().getFirst())
                 .map(volume -> new VolumeServer(volume.homeNodeId(), spec.volumeIds(), ready));
     }

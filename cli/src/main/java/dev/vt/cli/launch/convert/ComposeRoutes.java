@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 final class ComposeRoutes {
     private static final Pattern CHOICE = Pattern.compile("([\\w.-]+:\\d+)(?:=([\\w.-]*)(/.*)?)?");
     private static final Set<Integer> DENIED = Set.of(23, 25, 80, 135, 136, 137, 138, 139, 443, 445);
-    private static final Set<Integer> CLUSTER_UDP = Set.of(4789, 7403, 7404, 51820);
+    private static final Set<Integer> CLUSTER_UDP = Set.of(7403, 7404, 7412, 7413, 7414, 51820);
 
     private final Section services;
     private final SequencedMap<String, ProcessDraft> processes;

@@ -56,8 +56,8 @@ public record DesiredRelease(String processType, @Nullable String releaseId, Str
                 row.getString("effective_hash"));
     }
 
-/** Whether this event shows that its deploy is applied. The server of shared volumes starts before a release command. */
-public static boolean appliesDeploy(StoredEvent event) {
-return !event.payload().path("process_type").asText().equals(SharedVolumes.SERVER);
-}
+    /** Whether this event shows that its deploy is applied. The server of shared volumes starts before a release command. */
+    public static boolean appliesDeploy(StoredEvent event) {
+        return !event.payload().path("process_type").asText().equals(SharedVolumes.SERVER);
+    }
 }

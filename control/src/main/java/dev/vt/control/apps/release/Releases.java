@@ -40,6 +40,7 @@ public final class Releases {
 
     /** A server below this level would start a process with the reference in place of the secret. */
     private static final int SUBSTITUTION_LEVEL = 6;
+
     private static final int UDP_LEVEL = 6;
 
     private static final int BIND_MOUNTS_LEVEL = 6;
@@ -206,9 +207,13 @@ public final class Releases {
     }
 
     private void requireSupported(Manifest manifest) {
-if (manifest.usesBindMounts() && new Clusters(state).require().featureLevel() < BIND_MOUNTS_LEVEL) {
-throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "shared volumes, subpaths and nested mounts require feature level " + BIND_MOUNTS_LEVEL + ", which not all servers support yet").withHint("run the same version on every server: vt cluster servers"));
-}
+        if (manifest.usesBindMounts() && new Clusters(state).require().featureLevel() < BIND_MOUNTS_LEVEL) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.NOT_SUPPORTED,
+                            "shared volumes, subpaths and nested mounts require feature level " + BIND_MOUNTS_LEVEL
+                                    + ", which not all servers support yet")
+                    .withHint("run the same version on every server: vt cluster servers"));
+        }
         if (manifest.hasUdpPorts() && new Clusters(state).require().featureLevel() < UDP_LEVEL) {
             throw new ProblemException(Problem.of(
                             ErrorCode.NOT_SUPPORTED,
@@ -223,13 +228,17 @@ throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "shared volumes, 
                     .withHint("run the same version on every server: vt cluster servers"));
         }
         if (!LocalSources.of(manifest).isEmpty()) {
-            throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "build and copy.source of a process need the files of the project")
+            throw new ProblemException(Problem.of(
+                            ErrorCode.NOT_SUPPORTED, "build and copy.source of a process need the files of the project")
                     .withHint("vt deploy"));
         }
-        if (manifest.effective("").processes().values().stream().anyMatch(process -> process.settings().hasAliasesOrCopies())
+        if (manifest.effective("").processes().values().stream()
+                        .anyMatch(process -> process.settings().hasAliasesOrCopies())
                 && new Clusters(state).require().featureLevel() < ALIASES_LEVEL) {
-            throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED,
-                            "aliases and copy require feature level " + ALIASES_LEVEL + ", which not all servers support yet")
+            throw new ProblemException(Problem.of(
+                            ErrorCode.NOT_SUPPORTED,
+                            "aliases and copy require feature level " + ALIASES_LEVEL
+                                    + ", which not all servers support yet")
                     .withHint("run the same version on every server: vt cluster servers"));
         }
     }

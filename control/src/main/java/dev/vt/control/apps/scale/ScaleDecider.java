@@ -84,16 +84,19 @@ final class ScaleDecider {
                     .withHint("vt deploy"));
         }
         List<String> processes = wanted.isEmpty()
-                ? restartedByDefault(facts.limits().keySet()) : wanted.stream().distinct().sorted().toList();
+                ? restartedByDefault(facts.limits().keySet())
+                : wanted.stream().distinct().sorted().toList();
         return Decision.accept(new ScaleEvent.RestartRequested(processes, facts.restartId()));
     }
 
     /** A restart of the server of shared volumes would stop all of its clients at the same time. */
-static List<String> restartedByDefault(Collection<String> processes) {
-return processes.stream().filter(name -> processes.size() == 1 || !name.equals(SharedVolumes.SERVER)).toList();
-}
+    static List<String> restartedByDefault(Collection<String> processes) {
+        return processes.stream()
+                .filter(name -> processes.size() == 1 || !name.equals(SharedVolumes.SERVER))
+                .toList();
+    }
 
-private static Problem unknown(String process, Facts facts) {
+    private static Problem unknown(String process, Facts facts) {
         String near = NearestName.of(process, facts.limits().keySet())
                 .map(name -> "; did you mean " + name + "?")
                 .orElse("");

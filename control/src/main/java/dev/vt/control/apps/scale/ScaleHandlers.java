@@ -165,7 +165,9 @@ final class ScaleHandlers {
                 draft -> {
                     Env env = env(call);
                     if (attempt(draft, env, new ScaleCommand.Restart(processes))) {
-                        List<String> named = processes.isEmpty() ? ScaleDecider.restartedByDefault(desired.processTypes(env.id())) : processes;
+                        List<String> named = processes.isEmpty()
+                                ? ScaleDecider.restartedByDefault(desired.processTypes(env.id()))
+                                : processes;
                         named.stream()
                                 .distinct()
                                 .sorted()

@@ -107,8 +107,7 @@ public final class EnvMembers {
                 row.getString("overlay_ipv6"),
                 row.getString("desired_state").equals("running")
                         && row.getString("status").equals("ready"),
-                process
-                        .map(found -> found.process().ports().stream()
+                process.map(found -> found.process().ports().stream()
                                 .map(ProcessSpec.Port::internal)
                                 .toList())
                         .orElse(List.of()),

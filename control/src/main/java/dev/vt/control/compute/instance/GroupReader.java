@@ -197,18 +197,18 @@ public final class GroupReader {
     /** Adds the capabilities that both the instances and the tasks of a process need. */
     public static List<String> capabilities(ProcessSpec process, List<String> others) {
         List<String> all = new ArrayList<>(others);
-if (process.substituteSecrets()) {
-all.add(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY);
-}
-if (process.sharesVolumes()) {
-all.add(SharedVolumes.CLIENT_CAPABILITY);
-} else if (process.servesVolumes() || !process.binds().isEmpty()) {
-all.add(SharedVolumes.BINDS_CAPABILITY);
-}
-if (process.settings().hasAliasesOrCopies()) {
-all.add(WorkloadSpec.STACK_CAPABILITY);
-}
-return all;
+        if (process.substituteSecrets()) {
+            all.add(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY);
+        }
+        if (process.sharesVolumes()) {
+            all.add(SharedVolumes.CLIENT_CAPABILITY);
+        } else if (process.servesVolumes() || !process.binds().isEmpty()) {
+            all.add(SharedVolumes.BINDS_CAPABILITY);
+        }
+        if (process.settings().hasAliasesOrCopies()) {
+            all.add(WorkloadSpec.STACK_CAPABILITY);
+        }
+        return all;
     }
 
     public static List<String> architectures(EffectiveProcess.Found found) {

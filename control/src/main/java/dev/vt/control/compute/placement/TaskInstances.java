@@ -54,14 +54,18 @@ public final class TaskInstances {
      * @param envName selects the manifest's overrides
      * @param rescue whether it takes the private volumes of its process
      */
-    public record Wanted(String taskId, Owner owner, String releaseId, String envName, String processType, boolean rescue) {}
+    public record Wanted(
+            String taskId, Owner owner, String releaseId, String envName, String processType, boolean rescue) {}
 
     /**
      * A placement for a task, with the version of the secrets that was current when it was computed.
      *
      * @param rescued the group whose volumes the task takes
      */
-    public record Offer(Placement placement, @Nullable String secretsVersionId, @Nullable GroupFacts rescued) {
+    public record Offer(
+            Placement placement,
+            @Nullable String secretsVersionId,
+            @Nullable GroupFacts rescued) {
         Offer(Placement placement, @Nullable String secretsVersionId) {
             this(placement, secretsVersionId, null);
         }
@@ -100,7 +104,9 @@ public final class TaskInstances {
             GroupFacts rescued = task.rescue() ? input.groups().get(new GroupKey(envId, task.processType())) : null;
             List<String> volumeIds =
                     mounts(rescued).stream().map(WorkloadSpec.Mount::volumeId).toList();
-            if (volumeIds.stream().flatMap(id -> input.snapshot().volume(id).stream()).anyMatch(VolumeView::moving)) {
+            if (volumeIds.stream()
+                    .flatMap(id -> input.snapshot().volume(id).stream())
+                    .anyMatch(VolumeView::moving)) {
                 return new Offer(new Placement.Blocked(Reasons.VOLUME_MOVING, "a volume is being moved"), secrets);
             }
             GroupSpec spec = spec(
@@ -129,7 +135,9 @@ public final class TaskInstances {
                     found.get().process().regions());
 
             return new Offer(
-                    new Planner().placeTask(input.snapshot(), settings.get(), input.logTime(), group, spec), secrets, rescued);
+                    new Planner().placeTask(input.snapshot(), settings.get(), input.logTime(), group, spec),
+                    secrets,
+                    rescued);
         });
     }
 
@@ -138,7 +146,11 @@ public final class TaskInstances {
     }
 
     private GroupSpec spec(
-            Wanted task, List<String> volumeIds, EffectiveProcess.Found found, @Nullable String secretsVersionId, Policy policy) {
+            Wanted task,
+            List<String> volumeIds,
+            EffectiveProcess.Found found,
+            @Nullable String secretsVersionId,
+            Policy policy) {
         ProcessSpec process = found.process();
         return new GroupSpec(
                 "",

@@ -130,7 +130,16 @@ final class TaskHandlers {
                             .id("env", env.id())
                             .id("task", id)
                             .resource(id)
-                            .change(new Change("create", "task", id, process.name(), TaskWorkloads.missingVolumes(process).filter(_ -> !request.isRescue()).map(missing -> "created, but " + missing).orElse("created"), false))
+                            .change(new Change(
+                                    "create",
+                                    "task",
+                                    id,
+                                    process.name(),
+                                    TaskWorkloads.missingVolumes(process)
+                                            .filter(_ -> !request.isRescue())
+                                            .map(missing -> "created, but " + missing)
+                                            .orElse("created"),
+                                    false))
                             .started("task", id);
                 },
                 this::json);

@@ -97,8 +97,13 @@ final class TaskReconciler implements Reconciler {
     }
 
     private void place(Draft draft, Task task) {
-        TaskInstances.Wanted wanted =
-                new TaskInstances.Wanted(task.id(), task.owner(), task.releaseId(), task.envName(), task.processType(), task.command().equals(GuestTools.IDLE));
+        TaskInstances.Wanted wanted = new TaskInstances.Wanted(
+                task.id(),
+                task.owner(),
+                task.releaseId(),
+                task.envName(),
+                task.processType(),
+                task.command().equals(GuestTools.IDLE));
         TaskInstances.Offer offer = placement.place(wanted);
         switch (offer.placement()) {
             case Placement.Blocked(String reason, String detail) ->

@@ -101,8 +101,8 @@ final class TaskRuns {
     ProcessSpec create(Draft draft, String id, Env env, Request request) {
         // Both came with the same feature level. An older leader would pass the command to the image's entrypoint.
         if (request.isRescue() && !desired.restartsSelectively()) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.NOT_SUPPORTED, "rescue tasks are available once the upgrade of the cluster is complete"));
+            throw new ProblemException(Problem.of(
+                    ErrorCode.NOT_SUPPORTED, "rescue tasks are available once the upgrade of the cluster is complete"));
         }
 
         DesiredProcess process = process(env, request.processType());
@@ -131,12 +131,12 @@ final class TaskRuns {
             throw new ProblemException(Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "the master key is not available"));
         }
         return process.spec();
-}
+    }
 
     /** Without a name: {@code web}, or else the first process, as for a release command. */
     private DesiredProcess process(Env env, @Nullable String name) {
         SortedMap<String, DesiredProcess> all = new TreeMap<>(desired.processes(env));
-all.values().removeIf(each -> each.spec().servesVolumes());
+        all.values().removeIf(each -> each.spec().servesVolumes());
         if (all.isEmpty()) {
             throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, "no release is deployed to " + env.name())
                     .withHint("vt deploy --env " + env.name()));

@@ -28,13 +28,14 @@ record ProcessPorts(
     static ProcessPorts of(Manifest manifest, EffectiveManifest effective, ProcessSpec process) {
         Optional<Integer> first = manifest.firstPort(process.name());
         List<Integer> declared = Stream.concat(
-                        first.stream(), process.ports().stream().filter(port -> !port.udp()).map(ProcessSpec.Port::internal))
+                        first.stream(),
+                        process.ports().stream().filter(port -> !port.udp()).map(ProcessSpec.Port::internal))
                 .toList();
         List<Integer> routed =
                 Objects.requireNonNullElse(effective.routes(), List.<EffectiveManifest.RouteSpec>of()).stream()
                         .filter(route -> route.process().equals(process.name()))
                         .filter(route -> !route.kind().equals("udp"))
-.map(EffectiveManifest.RouteSpec::port)
+                        .map(EffectiveManifest.RouteSpec::port)
                         .toList();
         Optional<Integer> main = declared.stream()
                 .filter(routed::contains)

@@ -22,7 +22,7 @@ public record RunSettings(
         ProcessSpec process,
         @Nullable Integer port) {
     public RunSettings {
-imageDigest = process.servesVolumes() ? "" : imageDigest;
+        imageDigest = process.servesVolumes() ? "" : imageDigest;
         port = process.vars().containsKey("PORT") ? null : port;
     }
 
@@ -74,9 +74,9 @@ imageDigest = process.servesVolumes() ? "" : imageDigest;
                             Json.toTree(new TreeSet<>(process.placement().require())));
         }
         if (!process.binds().isEmpty()) {
-document.set("binds", Json.toTree(process.binds()));
-}
-if (runsOncePerRelease()) {
+            document.set("binds", Json.toTree(process.binds()));
+        }
+        if (runsOncePerRelease()) {
             document.put("release_id", releaseId);
         }
         return document;

@@ -56,8 +56,11 @@ public final class TaskWorkloads {
                 task, found.imageRef(), found.imageDigest(), found.platforms(), found.manifestHash());
     }
 
-/** Completes a sentence about a task of this process, if the process has private volumes. */
-public static Optional<String> missingVolumes(ProcessSpec process) {
-return Optional.of(process.privatePaths()).filter(paths -> !paths.isEmpty()).map(paths -> "does not mount the private volume at " + String.join(", ", paths) + ", so what it writes there is lost; to mount it, set shared = true on the volume");
-}
+    /** Completes a sentence about a task of this process, if the process has private volumes. */
+    public static Optional<String> missingVolumes(ProcessSpec process) {
+        return Optional.of(process.privatePaths())
+                .filter(paths -> !paths.isEmpty())
+                .map(paths -> "does not mount the private volume at " + String.join(", ", paths)
+                        + ", so what it writes there is lost; to mount it, set shared = true on the volume");
+    }
 }

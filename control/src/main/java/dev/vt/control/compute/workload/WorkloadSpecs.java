@@ -88,7 +88,16 @@ public final class WorkloadSpecs {
                         process.args(),
                         process.files().stream()
                                 .map(file -> new WorkloadSpec.File(file.path(), file.content(), file.executable()))
-                                .toList(), process.binds().stream().map(bind -> new WorkloadSpec.Bind(SharedVolumes.ROOT + bind.volume(), bind.subpath(), bind.path(), bind.readOnly(), bind.file(), bind.shared())).toList()),
+                                .toList(),
+                        process.binds().stream()
+                                .map(bind -> new WorkloadSpec.Bind(
+                                        SharedVolumes.ROOT + bind.volume(),
+                                        bind.subpath(),
+                                        bind.path(),
+                                        bind.readOnly(),
+                                        bind.file(),
+                                        bind.shared()))
+                                .toList()),
                 resources(process.resources()),
                 new WorkloadSpec.Network(
                         instance.overlayIpv6(),
@@ -100,7 +109,8 @@ public final class WorkloadSpecs {
                                 .map(port -> new WorkloadSpec.Port(port.name(), port.internal(), port.protocol()))
                                 .toList()),
                 health(process.health()),
-                (instance.secretsVersionId() == null || process.servesVolumes()) && !process.secretsRequired()
+                (instance.secretsVersionId() == null || process.servesVolumes())
+                                && !process.secretsRequired()
                                 && process.secretReferences().isEmpty()
                         ? null
                         : new WorkloadSpec.Secrets(
@@ -127,9 +137,9 @@ public final class WorkloadSpecs {
     }
 
     private static String version(ProcessSpec process) {
-if (process.servesVolumes() || !process.binds().isEmpty()) {
-return WorkloadSpec.V5;
-}
+        if (process.servesVolumes() || !process.binds().isEmpty()) {
+            return WorkloadSpec.V5;
+        }
         if (process.ports().stream().anyMatch(ProcessSpec.Port::udp)) {
             return WorkloadSpec.V5;
         }

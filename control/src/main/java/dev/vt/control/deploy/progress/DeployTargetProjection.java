@@ -80,9 +80,9 @@ final class DeployTargetProjection implements Projection {
             return;
         }
         if (event.type().equals(DesiredRelease.EVENT)) {
-if (!DesiredRelease.appliesDeploy(event)) {
-return;
-}
+            if (!DesiredRelease.appliesDeploy(event)) {
+                return;
+            }
             ViewWrites.of(tx)
                     .update("""
                             UPDATE deploy_targets SET status = 'queued', status_since = :at, last_event_id = :event

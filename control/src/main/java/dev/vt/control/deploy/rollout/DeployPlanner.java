@@ -131,9 +131,9 @@ final class DeployPlanner {
                     .forEach(removes::add);
         } else {
             sets.retainAll(only);
-if (sets.stream().anyMatch(name -> spec(name).sharesVolumes())) {
-sets.add(SharedVolumes.SERVER);
-}
+            if (sets.stream().anyMatch(name -> spec(name).sharesVolumes())) {
+                sets.add(SharedVolumes.SERVER);
+            }
         }
         release(sets);
         ReleaseCommands.change(target, present, rollback).ifPresent(changes::add);
@@ -375,8 +375,11 @@ sets.add(SharedVolumes.SERVER);
     }
 
     private String strategy(NavigableSet<String> sets) {
-        Set<String> strategies =
-                sets.stream().map(this::spec).filter(spec -> !spec.servesVolumes()).map(ProcessSpec::strategy).collect(Collectors.toSet());
+        Set<String> strategies = sets.stream()
+                .map(this::spec)
+                .filter(spec -> !spec.servesVolumes())
+                .map(ProcessSpec::strategy)
+                .collect(Collectors.toSet());
         return strategies.size() == 1 ? strategies.iterator().next() : "mixed";
     }
 

@@ -59,9 +59,9 @@ final class DeployProjection implements Projection {
     @Override
     public void apply(StoredEvent event, Handle tx) {
         if (event.type().equals(DesiredRelease.EVENT)) {
-if (!DesiredRelease.appliesDeploy(event)) {
-return;
-}
+            if (!DesiredRelease.appliesDeploy(event)) {
+                return;
+            }
             ViewWrites.of(tx)
                     .add(
                             "UPDATE deploys SET applied = true WHERE id = ? AND NOT applied",

@@ -193,7 +193,7 @@ final class DeployWriter {
         return plan.withWarnings(regions.warnings(env.id(), running))
                 .withWarnings(expectsBackups ? volumes.backupWarning().stream().toList() : List.of())
                 .withWarnings(ReleaseCommands.warnings(effective, plan))
-.withWarnings(deploys.renameWarnings(env, manifest));
+                .withWarnings(deploys.renameWarnings(env, manifest));
     }
 
     DeployHistory history(Env env) {
@@ -228,9 +228,11 @@ final class DeployWriter {
 
     private static void checkProcesses(EffectiveManifest effective, Set<String> only) {
         if (only.equals(Set.of(SharedVolumes.SERVER))) {
-throw new ProblemException(Problem.of(ErrorCode.INVALID_ARGUMENT, SharedVolumes.SERVER + " is deployed with the processes that mount its volumes"));
-}
-Set<String> unknown = new TreeSet<>(only);
+            throw new ProblemException(Problem.of(
+                    ErrorCode.INVALID_ARGUMENT,
+                    SharedVolumes.SERVER + " is deployed with the processes that mount its volumes"));
+        }
+        Set<String> unknown = new TreeSet<>(only);
         unknown.removeAll(effective.processes().keySet());
         if (!unknown.isEmpty()) {
             throw new ProblemException(Problem.of(
@@ -334,7 +336,7 @@ Set<String> unknown = new TreeSet<>(only);
         } else {
             // Dry-run the plan first, so that a deploy that would be refused does not run a migration.
             draft.rehearse(trial -> apply(trial, env, release, plan, id));
-startVolumeServer(draft, env, release, plan, id);
+            startVolumeServer(draft, env, release, plan, id);
             ReleaseCommand command =
                     desired.effective(env, release, plan.effectiveHash()).releaseCommand();
             tasks.createRelease(draft, gate.taskId(), env, release.id(), id, Objects.requireNonNull(command));
@@ -364,16 +366,21 @@ startVolumeServer(draft, env, release, plan, id);
     }
 
     /** A release command needs its shared volumes before the rest of the deploy is applied. */
-private void startVolumeServer(Draft draft, Env env, Release release, DeployPlan plan, String id) {
-EffectiveManifest effective = desired.effective(env, release, plan.effectiveHash());
-List<VolumeAction> actions = ReleaseCommands.preparations(effective, plan);
-if (!actions.isEmpty()) {
-draft.append(new DesiredRelease(SharedVolumes.SERVER, release.id(), id, plan.effectiveHash()).event(env.key(), env.owner(), plan.selective()));
-volumes.apply(draft, env, actions, new Volumes.Deployed(effective, release.images(), replicas(env, effective, plan), id));
-}
-}
+    private void startVolumeServer(Draft draft, Env env, Release release, DeployPlan plan, String id) {
+        EffectiveManifest effective = desired.effective(env, release, plan.effectiveHash());
+        List<VolumeAction> actions = ReleaseCommands.preparations(effective, plan);
+        if (!actions.isEmpty()) {
+            draft.append(new DesiredRelease(SharedVolumes.SERVER, release.id(), id, plan.effectiveHash())
+                    .event(env.key(), env.owner(), plan.selective()));
+            volumes.apply(
+                    draft,
+                    env,
+                    actions,
+                    new Volumes.Deployed(effective, release.images(), replicas(env, effective, plan), id));
+        }
+    }
 
-private void apply(Draft draft, Env env, Release release, DeployPlan plan, String id) {
+    private void apply(Draft draft, Env env, Release release, DeployPlan plan, String id) {
         plan.sets()
                 .forEach(process -> draft.append(new DesiredRelease(process, release.id(), id, plan.effectiveHash())
                         .event(env.key(), env.owner(), plan.selective())));

@@ -14,11 +14,15 @@ final class ImageVolumes {
     private ImageVolumes() {}
 
     static List<String> warnings(ProcessSpec process, ReleaseImage image, VolumePlanner.Present present) {
-        if (process.servesVolumes() || process.schedule() != null || process.restart().policy().equals("never")) {
+        if (process.servesVolumes()
+                || process.schedule() != null
+                || process.restart().policy().equals("never")) {
             return List.of();
         }
         List<String> mounted = Stream.concat(
-                        Stream.concat(process.mounts().stream().map(ProcessSpec.Mount::path), process.binds().stream().map(ProcessSpec.Bind::path)),
+                        Stream.concat(
+                                process.mounts().stream().map(ProcessSpec.Mount::path),
+                                process.binds().stream().map(ProcessSpec.Bind::path)),
                         present.attachments().stream()
                                 .map(Attachment::definition)
                                 .filter(attached -> attached.processType().equals(process.name())

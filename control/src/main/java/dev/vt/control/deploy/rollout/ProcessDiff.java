@@ -55,9 +55,9 @@ final class ProcessDiff {
                 case "vars" -> variables(from.vars(), to.vars(), parts);
                 case "mounts" -> {
                     // The plan lists attachments as changes of their own.
-if (!from.binds().equals(to.binds())) {
-parts.add(label);
-}
+                    if (!from.binds().equals(to.binds())) {
+                        parts.add(label);
+                    }
                 }
                 default -> parts.add(label);
             }

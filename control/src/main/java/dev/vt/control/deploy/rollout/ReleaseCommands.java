@@ -32,7 +32,7 @@ final class ReleaseCommands {
         ReleaseCommand command = target.manifest().releaseCommand();
         boolean alreadyDesired = present.processes().values().stream()
                 .filter(process -> !process.spec().servesVolumes())
-.anyMatch(process -> process.release().id().equals(target.releaseId()));
+                .anyMatch(process -> process.release().id().equals(target.releaseId()));
         if (command == null || rollback || alreadyDesired) {
             return Optional.empty();
         }
@@ -46,36 +46,46 @@ final class ReleaseCommands {
         return plan.changes().stream().anyMatch(change -> change.kind().equals(KIND));
     }
 
-/** Returns a warning if the planned command lacks volumes of its process. */
-static List<String> warnings(EffectiveManifest manifest, DeployPlan plan) {
-return process(manifest).filter(process -> isPlanned(plan)).flatMap(TaskWorkloads::missingVolumes).map(missing -> "the release command " + missing).stream().toList();
-}
+    /** Returns a warning if the planned command lacks volumes of its process. */
+    static List<String> warnings(EffectiveManifest manifest, DeployPlan plan) {
+        return process(manifest)
+                .filter(process -> isPlanned(plan))
+                .flatMap(TaskWorkloads::missingVolumes)
+                .map(missing -> "the release command " + missing)
+                .stream()
+                .toList();
+    }
 
-/**
- * Returns the actions that create and attach the shared volumes before the command runs. They take nothing from the
- * running release, so they remain if the command fails.
- *
- * @throws ProblemException if that release has one of the volumes as a private one
- */
-static List<VolumeAction> preparations(EffectiveManifest manifest, DeployPlan plan) {
-if (process(manifest).filter(ProcessSpec::sharesVolumes).isEmpty()) {
-return List.of();
-}
-List<VolumeAction> actions = new ArrayList<>();
-for (VolumeAction action : plan.volumes()) {
-if (action instanceof VolumeAction.Create create && SharedVolumes.SERVER.equals(create.processType())) {
-actions.add(action);
-} else if (action instanceof VolumeAction.Attach attach && attach.processType().equals(SharedVolumes.SERVER)) {
-if (attach.volume() instanceof Volume volume && volume.attachment() != null) {
-throw new ProblemException(Problem.of(ErrorCode.VOLUME_IN_USE, "the release command cannot mount volume " + attach.manifestName() + " while the running release has it as a private volume").withHint("deploy shared = true once without release_command, then add the command again"));
-}
-actions.add(action);
-}
-}
-return actions;
-}
+    /**
+     * Returns the actions that create and attach the shared volumes before the command runs. They take nothing from the
+     * running release, so they remain if the command fails.
+     *
+     * @throws ProblemException if that release has one of the volumes as a private one
+     */
+    static List<VolumeAction> preparations(EffectiveManifest manifest, DeployPlan plan) {
+        if (process(manifest).filter(ProcessSpec::sharesVolumes).isEmpty()) {
+            return List.of();
+        }
+        List<VolumeAction> actions = new ArrayList<>();
+        for (VolumeAction action : plan.volumes()) {
+            if (action instanceof VolumeAction.Create create && SharedVolumes.SERVER.equals(create.processType())) {
+                actions.add(action);
+            } else if (action instanceof VolumeAction.Attach attach
+                    && attach.processType().equals(SharedVolumes.SERVER)) {
+                if (attach.volume() instanceof Volume volume && volume.attachment() != null) {
+                    throw new ProblemException(Problem.of(
+                                    ErrorCode.VOLUME_IN_USE,
+                                    "the release command cannot mount volume " + attach.manifestName()
+                                            + " while the running release has it as a private volume")
+                            .withHint("deploy shared = true once without release_command, then add the command again"));
+                }
+                actions.add(action);
+            }
+        }
+        return actions;
+    }
 
-private static Optional<ProcessSpec> process(EffectiveManifest manifest) {
-return Optional.ofNullable(manifest.releaseCommand()).flatMap(command -> manifest.process(command.process()));
-}
+    private static Optional<ProcessSpec> process(EffectiveManifest manifest) {
+        return Optional.ofNullable(manifest.releaseCommand()).flatMap(command -> manifest.process(command.process()));
+    }
 }

@@ -220,8 +220,9 @@ final class NetworkPlanner {
     }
 
     private static List<RoutedPort> routedPorts(NetworkFacts facts) {
-        Map<RoutedPort, Boolean> proxied =
-                new TreeMap<>(Comparator.comparing(RoutedPort::address).thenComparingInt(RoutedPort::port).thenComparing(RoutedPort::udp));
+        Map<RoutedPort, Boolean> proxied = new TreeMap<>(Comparator.comparing(RoutedPort::address)
+                .thenComparingInt(RoutedPort::port)
+                .thenComparing(RoutedPort::udp));
         for (NetworkFacts.Target target : facts.targets()) {
             for (Placed instance : facts.instances()) {
                 if (instance.envId().equals(target.envId())
@@ -236,8 +237,11 @@ final class NetworkPlanner {
             }
         }
         return proxied.entrySet().stream()
-                .map(each ->
-                        new RoutedPort(each.getKey().address(), each.getKey().port(), each.getValue(), each.getKey().udp()))
+                .map(each -> new RoutedPort(
+                        each.getKey().address(),
+                        each.getKey().port(),
+                        each.getValue(),
+                        each.getKey().udp()))
                 .toList();
     }
 }

@@ -264,7 +264,8 @@ public final class NodeNetworks implements Sources.Networks {
                                 VMS.envId(),
                                 vm.name(),
                                 route.target().port(),
-                                route.proxyProtocol().equals("v2"), route.udp())));
+                                route.proxyProtocol().equals("v2"),
+                                route.udp())));
     }
 
     private static NetworkFacts.Target target(Route route) {
@@ -273,7 +274,8 @@ public final class NodeNetworks implements Sources.Networks {
                 Objects.requireNonNull(route.row().envId()),
                 definition.target().processType(),
                 definition.target().port(),
-                definition.proxyProtocol().equals("v2"), definition.udp());
+                definition.proxyProtocol().equals("v2"),
+                definition.udp());
     }
 
     private static List<String> edgeAddresses(Handle handle) {

@@ -33,11 +33,16 @@ record PortPolicy(List<Integer> operatorDenied, int httpPort, List<String> share
 
     static PortPolicy of(ClusterConfig config) {
         EdgeSection edge = config.edge();
-        return new PortPolicy(edge.deniedPorts(), edge.httpPort(), edge.sharedPorts(), config.network().wireguardPort());
+        return new PortPolicy(
+                edge.deniedPorts(),
+                edge.httpPort(),
+                edge.sharedPorts(),
+                config.network().wireguardPort());
     }
 
     /** Returns why the route may not use its port, or null if it may. */
-    @Nullable Problem problem(RouteDefinition route) {
+    @Nullable
+    Problem problem(RouteDefinition route) {
         int port = route.listenPort();
         if (DENIED.contains(port) || operatorDenied.contains(port)) {
             return Problem.of(ErrorCode.PORT_DENIED, "port " + port + " is not allowed for routes");

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 public record Route(
         AggregateRow row,
         RouteDefinition definition,
-        @Nullable String challenge, boolean sharedIpv4) implements Resource {
+        @Nullable String challenge,
+        boolean sharedIpv4) implements Resource {
     static final ResourceType<Route> TYPE = new ResourceType<>(
             "route",
             "rt",
@@ -51,7 +52,7 @@ public record Route(
                             "proxy_tlvs text COLLATE \"C\" NOT NULL",
                             "ipv4 text COLLATE \"C\" NOT NULL",
                             "shared_ipv4 boolean NOT NULL",
-"allow_no_sni boolean NOT NULL",
+                            "allow_no_sni boolean NOT NULL",
                             "balance text COLLATE \"C\" NOT NULL",
                             "max_connections integer NOT NULL",
                             "terminate_on_delete boolean NOT NULL",
@@ -87,12 +88,14 @@ public record Route(
                         row.getString("managed_by"),
                         row.getString("path_prefix"),
                         options == null ? null : RecordJson.read(Json.parse(options), HttpOptions.class)),
-                row.getString("challenge"), row.getBoolean("shared_ipv4"));
+                row.getString("challenge"),
+                row.getBoolean("shared_ipv4"));
     }
 
     /** Whether this is an L4 route that the edges serve on their own IPv4 addresses. */
     public boolean usesSharedIpv4(List<String> sharedPorts) {
-        return (sharedIpv4 || !definition.ipv4().equals("off")) && PortRange.anyContains(sharedPorts, definition.listenPort());
+        return (sharedIpv4 || !definition.ipv4().equals("off"))
+                && PortRange.anyContains(sharedPorts, definition.listenPort());
     }
 
     /** Returns the name of the TXT record that proves control of a hostname. */

@@ -46,7 +46,8 @@ final class RouteDecider {
                 yield switch (state) {
                     case RouteState.Absent() ->
                         problem == null
-                                ? Decision.accept(new RouteEvent.Created(definition, facts.challenge(), facts.sharesIpv4() && !definition.http()))
+                                ? Decision.accept(new RouteEvent.Created(
+                                        definition, facts.challenge(), facts.sharesIpv4() && !definition.http()))
                                 : Decision.refuse(problem);
                     case RouteState.Pending pending ->
                         Decision.refuse(ErrorCode.INVALID_STATE, "the route already exists");

@@ -62,7 +62,13 @@ record RouteEndpoint(
             @Schema.Id String routeId,
             @Schema.Id String envId,
 
-            @OneOf({RouteDefinition.TLS, RouteDefinition.RAW, RouteDefinition.HTTP, RouteDefinition.HTTP_ALIAS, RouteDefinition.UDP})
+            @OneOf({
+                RouteDefinition.TLS,
+                RouteDefinition.RAW,
+                RouteDefinition.HTTP,
+                RouteDefinition.HTTP_ALIAS,
+                RouteDefinition.UDP
+            })
             String kind,
 
             @Nullable String hostname,
@@ -209,7 +215,8 @@ record RouteEndpoint(
                 Reason.IPV4_NOT_ENABLED,
                 backends,
                 edges,
-                "served over IPv6 only; for IPv4, " + PortPolicy.howToShare(sharedPorts, route.definition().listenPort()));
+                "served over IPv6 only; for IPv4, "
+                        + PortPolicy.howToShare(sharedPorts, route.definition().listenPort()));
     }
 
     /** Applies the rule that an HTTP route is not served until its hostname has a certificate. */

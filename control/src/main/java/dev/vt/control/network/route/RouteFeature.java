@@ -94,7 +94,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         schemas.upcast(RouteEvent.CREATED, 1, payload -> payload)
                 .upcast(RouteEvent.CREATED, 2, payload -> payload)
                 .upcast(RouteEvent.CREATED, 3, payload -> payload)
-.upcast(RouteEvent.CREATED, 4, payload -> payload)
+                .upcast(RouteEvent.CREATED, 4, payload -> payload)
                 .upcast(RouteEvent.UPDATED, 1, payload -> payload)
                 .upcast(RouteEvent.UPDATED, 2, payload -> payload);
     }
@@ -173,7 +173,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                                         RouteBackends.count(handle, route),
                                         ipv4)
                                 .withSharedPorts(route, routes.sharedPorts(), ipv4)
-.withCertificate(certificate(handle, route).orElse(null))
+                                .withCertificate(certificate(handle, route).orElse(null))
                                 .json(route);
                     });
         });
@@ -364,7 +364,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                         : ports(env, route.target().processType())
                                 .map(declared -> declared.stream()
                                         .filter(port -> port.udp() == route.udp())
-.map(ProcessSpec.Port::internal)
+                                        .map(ProcessSpec.Port::internal)
                                         .collect(Collectors.toSet()))
                                 .orElse(null),
                 new HashMap<>());

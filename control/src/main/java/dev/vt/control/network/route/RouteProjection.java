@@ -80,7 +80,10 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
     protected void project(RouteEvent event, Row row) {
         switch (event) {
             case RouteEvent.Created(RouteDefinition route, String challenge, boolean sharedIpv4) -> {
-                columns(row, route).set("challenge", challenge).set("shared_ipv4", sharedIpv4).insert();
+                columns(row, route)
+                        .set("challenge", challenge)
+                        .set("shared_ipv4", sharedIpv4)
+                        .insert();
                 count(row.tx(), row.event(), route, 1, false);
             }
             case RouteEvent.Verified() -> row.set("challenge", null).update();

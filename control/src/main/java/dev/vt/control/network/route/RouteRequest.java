@@ -26,7 +26,13 @@ sealed interface RouteRequest extends RequestReader.Rules {
 
     /** Creates a route. */
     record Create(
-            @OneOf({RouteDefinition.TLS, RouteDefinition.RAW, RouteDefinition.HTTP, RouteDefinition.HTTP_ALIAS, RouteDefinition.UDP})
+            @OneOf({
+                RouteDefinition.TLS,
+                RouteDefinition.RAW,
+                RouteDefinition.HTTP,
+                RouteDefinition.HTTP_ALIAS,
+                RouteDefinition.UDP
+            })
             @Nullable
             String kind,
 
@@ -65,7 +71,7 @@ sealed interface RouteRequest extends RequestReader.Rules {
             boolean udp = RouteDefinition.UDP.equals(kind);
             boolean raw = udp || RouteDefinition.RAW.equals(kind);
             checks.that(hostname != null || raw, "/hostname", "is required unless kind is tcp_raw or udp")
-.that(hostname == null || !udp, "/hostname", "does not apply to udp routes")
+                    .that(hostname == null || !udp, "/hostname", "does not apply to udp routes")
                     .that(listenPort != null || !raw, "/listen_port", "is required for " + kind);
             checks.that(
                     (target.processType() == null) != (targetVmId == null),

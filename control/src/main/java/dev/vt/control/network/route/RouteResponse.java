@@ -14,7 +14,13 @@ import org.jspecify.annotations.Nullable;
 record RouteResponse(
         @JsonUnwrapped AggregateRow row,
 
-        @OneOf({RouteDefinition.TLS, RouteDefinition.RAW, RouteDefinition.HTTP, RouteDefinition.HTTP_ALIAS, RouteDefinition.UDP})
+        @OneOf({
+            RouteDefinition.TLS,
+            RouteDefinition.RAW,
+            RouteDefinition.HTTP,
+            RouteDefinition.HTTP_ALIAS,
+            RouteDefinition.UDP
+        })
         String kind,
 
         @Nullable String hostname,

@@ -206,8 +206,7 @@ final class RouteWriter {
         }
         String port = (route.udp() ? "udp/" : "v6/") + route.listenPort();
         if (route.raw()) {
-            draft.require(
-                    new Precondition.Claim("listener", port, key), portTaken(route, "is already in use"));
+            draft.require(new Precondition.Claim("listener", port, key), portTaken(route, "is already in use"));
         } else {
             draft.require(
                     new Precondition.Claim("listener", port, TLS_LISTENER),
@@ -221,7 +220,8 @@ final class RouteWriter {
         String hostname = Objects.requireNonNull(plain.hostname());
         if (Stream.concat(createdRoutes.stream(), remaining(hostname).map(Route::definition))
                 .noneMatch(other -> other.kind().equals(RouteDefinition.TLS) && hostname.equals(other.hostname()))) {
-            draft.refuse(Problem.of(ErrorCode.PORT_DENIED, "a route on port 80 needs a tls_passthrough route for " + hostname)
+            draft.refuse(Problem.of(
+                            ErrorCode.PORT_DENIED, "a route on port 80 needs a tls_passthrough route for " + hostname)
                     .withHint("create that route first, or use listen_port 443, which serves both ports"));
         }
     }

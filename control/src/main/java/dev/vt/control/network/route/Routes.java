@@ -249,8 +249,7 @@ public final class Routes extends ResourceQueries<Route> {
             held.ifPresent(draft::require);
         }
         if (hostname == null) {
-            return new RouteDecider.Facts(
-                    declaredPorts, held.isPresent(), false, ports, sharesIpv4, null);
+            return new RouteDecider.Facts(declaredPorts, held.isPresent(), false, ports, sharesIpv4, null);
         }
         SharedHostname users = new SharedHostname(env, named(hostname));
         boolean taken = !users.admits(route)
@@ -258,8 +257,7 @@ public final class Routes extends ResourceQueries<Route> {
                 || overlapsAnotherOrg(hostname, env, edge);
         String challenge =
                 edge.hostnameProof().equals("txt") ? challenge(draft, users.routes(), hostname, challenges) : null;
-        return new RouteDecider.Facts(
-                declaredPorts, held.isPresent(), taken, ports, sharesIpv4, challenge);
+        return new RouteDecider.Facts(declaredPorts, held.isPresent(), taken, ports, sharesIpv4, challenge);
     }
 
     /**
@@ -395,7 +393,7 @@ public final class Routes extends ResourceQueries<Route> {
         return state.read(handle -> handle.createQuery("""
                         SELECT id FROM routes WHERE org_id = :org AND listen_port = :port AND deleted_at IS NULL
                         AND (kind = 'udp') = :udp ORDER BY id LIMIT 1""")
-.bind("udp", udp)
+                .bind("udp", udp)
                 .bind("org", orgId)
                 .bind("port", port)
                 .mapTo(String.class)

@@ -78,11 +78,15 @@ final class DeployedVolumes {
             if (action instanceof VolumeAction.Create create) {
                 sizes.merge(key(create), create.sizeBytes(), Long::sum);
             } else if (action instanceof VolumeAction.Attach attach && attach.volume() != null) {
-                given.put(colocated(attach.processType()), attach.volume().definition().homeNodeId());
+                given.put(
+                        colocated(attach.processType()),
+                        attach.volume().definition().homeNodeId());
             }
         }
         sizes.forEach((process, size) -> {
-String home = neighbours.entrySet().stream().filter(each -> colocated(each.getKey()).equals(process)).flatMap(each -> each.getValue().stream())
+            String home = neighbours.entrySet().stream()
+                    .filter(each -> colocated(each.getKey()).equals(process))
+                    .flatMap(each -> each.getValue().stream())
                     .map(AttachmentDecider.Neighbour::homeNodeId)
                     .findFirst()
                     .orElse(given.get(process));
@@ -98,26 +102,37 @@ String home = neighbours.entrySet().stream().filter(each -> colocated(each.getKe
     /** Unmounted volumes are grouped under the empty string, which is never a process type. */
     private String key(VolumeAction.Create create) {
         return colocated(Objects.requireNonNullElse(create.processType(), ""));
-}
+    }
 
-/** The private volumes of a process with shared ones are placed with those of their server. */
-private String colocated(String process) {
-return deployed.manifest().process(process).filter(ProcessSpec::sharesVolumes).isPresent() ? SharedVolumes.SERVER : process;
-}
+    /** The private volumes of a process with shared ones are placed with those of their server. */
+    private String colocated(String process) {
+        return deployed.manifest()
+                        .process(process)
+                        .filter(ProcessSpec::sharesVolumes)
+                        .isPresent()
+                ? SharedVolumes.SERVER
+                : process;
+    }
 
-/** Returns the memory that the node of a process's volumes needs. */
-private long memoryBytes(ProcessSpec process) {
-return process.resources().memoryBytes() + deployed.manifest().processes().values().stream()
-.filter(other -> process.servesVolumes() && other.sharesVolumes() && other.schedule() == null)
-.mapToLong(other -> other.resources().memoryBytes() * deployed.replicas().getOrDefault(other.name(), 1)).sum();
-}
+    /** Returns the memory that the node of a process's volumes needs. */
+    private long memoryBytes(ProcessSpec process) {
+        return process.resources().memoryBytes()
+                + deployed.manifest().processes().values().stream()
+                        .filter(other -> process.servesVolumes() && other.sharesVolumes() && other.schedule() == null)
+                        .mapToLong(other -> other.resources().memoryBytes()
+                                * deployed.replicas().getOrDefault(other.name(), 1))
+                        .sum();
+    }
 
     private Wanted wanted(ProcessSpec process, long size, @Nullable String home) {
         return new Wanted(
                         size,
                         home,
                         deployed.images().of(process.name()).image().architectures(),
-                        home == null ? memoryBytes(process) : process.resources().memoryBytes(), process.placement().require().stream()
+                        home == null
+                                ? memoryBytes(process)
+                                : process.resources().memoryBytes(),
+                        process.placement().require().stream()
                                 .map(LabelTerm::parse)
                                 .toList())
                 .within(regions == null ? volumes.regions().of(env.id(), process) : regions);

@@ -218,13 +218,20 @@ final class VolumeHandlers {
     }
 
     /** Returns the volumes that must be on the node of a process: its own, and those that shared volumes tie to it. */
-List<AttachmentDecider.Neighbour> colocated(Env env, String processType) {
-List<String> tied = desired.processes(env).values().stream().map(DesiredProcess::spec).filter(spec -> spec.sharesVolumes() || spec.servesVolumes()).map(ProcessSpec::name).toList();
-List<Attachment> attachments = volumes.attachments(env.id());
-return (tied.contains(processType) ? tied : List.of(processType)).stream().flatMap(process -> volumes.neighbours(attachments, process).stream()).toList();
-}
+    List<AttachmentDecider.Neighbour> colocated(Env env, String processType) {
+        List<String> tied = desired.processes(env).values().stream()
+                .map(DesiredProcess::spec)
+                .filter(spec -> spec.sharesVolumes() || spec.servesVolumes())
+                .map(ProcessSpec::name)
+                .toList();
+        List<Attachment> attachments = volumes.attachments(env.id());
+        return (tied.contains(processType) ? tied : List.of(processType))
+                .stream()
+                        .flatMap(process -> volumes.neighbours(attachments, process).stream())
+                        .toList();
+    }
 
-/** Returns the requirements for a node on which the process can run. */
+    /** Returns the requirements for a node on which the process can run. */
     Wanted wanted(Env env, String processType, long size, @Nullable String nodeId) {
         return desired.process(env, processType)
                 .map(process -> new Wanted(

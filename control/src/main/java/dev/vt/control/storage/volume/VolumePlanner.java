@@ -107,8 +107,10 @@ public final class VolumePlanner {
             } else {
                 actions.add(new VolumeAction.Detach(attachment));
                 // A volume that becomes shared or private, or gains or loses bind mounts, stays in use.
-boolean remounted = same != null && (same.mount().path().startsWith(SharedVolumes.ROOT) || attachment.definition().mountPath().startsWith(SharedVolumes.ROOT));
-line("delete", name(attachment), attachment.id(), !remounted);
+                boolean remounted = same != null
+                        && (same.mount().path().startsWith(SharedVolumes.ROOT)
+                                || attachment.definition().mountPath().startsWith(SharedVolumes.ROOT));
+                line("delete", name(attachment), attachment.id(), !remounted);
             }
         }
         for (VolumeSpec spec : manifest.volumes()) {

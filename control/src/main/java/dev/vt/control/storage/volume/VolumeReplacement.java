@@ -25,19 +25,24 @@ public final class VolumeReplacement {
     private final Envs envs;
     private final AttachmentChanges changes;
     private final Place wanted;
-private final BiFunction<Env, String, List<AttachmentDecider.Neighbour>> colocated;
+    private final BiFunction<Env, String, List<AttachmentDecider.Neighbour>> colocated;
 
     /** Returns the requirements that a process and a volume size put on a node. */
     interface Place {
         Wanted of(Env env, String processType, long sizeBytes, @Nullable String nodeId);
     }
 
-    VolumeReplacement(Volumes volumes, Envs envs, AttachmentChanges changes, Place wanted, BiFunction<Env, String, List<AttachmentDecider.Neighbour>> colocated) {
+    VolumeReplacement(
+            Volumes volumes,
+            Envs envs,
+            AttachmentChanges changes,
+            Place wanted,
+            BiFunction<Env, String, List<AttachmentDecider.Neighbour>> colocated) {
         this.volumes = volumes;
         this.envs = envs;
         this.changes = changes;
         this.wanted = wanted;
-this.colocated = colocated;
+        this.colocated = colocated;
     }
 
     /** Returns the problem that prevents moving the volume and its process to a node, if any. */

@@ -41,7 +41,8 @@ final class EdgeRoutes {
     private static List<EdgeTable.Route> withoutSharedPorts(List<EdgeTable.Route> routes) {
         return routes.stream()
                 .filter(route -> !route.kind().equals(EdgeTable.Route.UDP))
-                .filter(route -> !route.kind().equals(EdgeTable.Route.HTTP) || route.listenPort() != EdgeTable.Route.PLAIN_PORT)
+                .filter(route ->
+                        !route.kind().equals(EdgeTable.Route.HTTP) || route.listenPort() != EdgeTable.Route.PLAIN_PORT)
                 .map(route -> route.withSharedIpv4(false))
                 .toList();
     }

@@ -73,7 +73,9 @@ public final class FakeNode {
                 .put("overhead_bytes", 0)
                 .put("max_disks", 8)
                 .putArray("capabilities")
-                .add(RunOnce.CAPABILITY).add(SharedVolumes.BINDS_CAPABILITY).add(SharedVolumes.CLIENT_CAPABILITY)
+                .add(RunOnce.CAPABILITY)
+                .add(SharedVolumes.BINDS_CAPABILITY)
+                .add(SharedVolumes.CLIENT_CAPABILITY)
                 .add(WorkloadSpec.Secrets.SUBSTITUTION_CAPABILITY);
         for (Inventory.Pool pool : pools) {
             inventory.withArrayProperty("pools").add(Json.toTree(pool));

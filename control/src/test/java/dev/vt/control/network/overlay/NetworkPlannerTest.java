@@ -84,7 +84,7 @@ class NetworkPlannerTest {
                         new Target("env_a", "web", 8443, true, false),
                         new Target("env_a", "web", 8443, false, false),
                         new Target("env_a", "web", 8080, false, false),
-new Target("env_a", "web", 8443, false, true)),
+                        new Target("env_a", "web", 8443, false, true)),
                 List.of(),
                 List.of(),
                 List.of("fd99::2", "fd99::1", "fd99::2"),
@@ -96,7 +96,7 @@ new Target("env_a", "web", 8443, false, true)),
                 .containsExactly(
                         new NodeNetwork.RoutedPort("fd00:1:2:0:101::1", 8080, false),
                         new NodeNetwork.RoutedPort("fd00:1:2:0:101::1", 8443, true),
-new NodeNetwork.RoutedPort("fd00:1:2:0:101::1", 8443, false, true));
+                        new NodeNetwork.RoutedPort("fd00:1:2:0:101::1", 8443, false, true));
         assertThat(network.environments()).singleElement().satisfies(env -> {
             assertThat(env.members()).hasSize(2);
             assertThat(env.members().getFirst().ports()).containsExactly(8080, 8443);

@@ -288,9 +288,15 @@ class HttpRoutesTest {
     @Test
     void plainHttpBesidePassthroughNeedsNoCertificate() {
         Shop shop = shop();
-        server.succeed(shop.deployed("two", PROCESS + route("own.test", "kind = \"http\"\nlisten_port = 80") + route("own.test", "listen_port = 8444")));
+        server.succeed(shop.deployed(
+                "two",
+                PROCESS
+                        + route("own.test", "kind = \"http\"\nlisten_port = 80")
+                        + route("own.test", "listen_port = 8444")));
 
-        assertThat(endpoints(shop)).extracting(endpoint -> endpoint.path("url").asText()).containsExactlyInAnyOrder("http://own.test", "");
+        assertThat(endpoints(shop))
+                .extracting(endpoint -> endpoint.path("url").asText())
+                .containsExactlyInAnyOrder("http://own.test", "");
         List<Route> certified = server.control().store().read(Routes::http);
         assertThat(certified).noneMatch(route -> route.name().startsWith("own.test"));
     }

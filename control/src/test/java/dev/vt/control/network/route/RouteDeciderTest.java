@@ -71,7 +71,8 @@ class RouteDeciderTest {
 
     @Test
     void aHostnameThatNeedsAProofIsPendingUntilItIsFound() {
-        RouteDecider.Facts unproven = new RouteDecider.Facts(Set.of(8443), false, false, PortPolicy.BUILT_IN, false, "vtc_1");
+        RouteDecider.Facts unproven =
+                new RouteDecider.Facts(Set.of(8443), false, false, PortPolicy.BUILT_IN, false, "vtc_1");
         RouteState pending = new RouteState.Pending(TLS, "vtc_1");
 
         assertThat(RouteDecider.decide(ABSENT, new Create(TLS), unproven))

@@ -51,7 +51,8 @@ class RouteEndpointTest {
                         0,
                         false,
                         "api"),
-                challenge, false);
+                challenge,
+                false);
     }
 
     private static RouteEndpoint of(List<RouteOnEdge> reports, int backends) {
@@ -158,7 +159,8 @@ class RouteEndpointTest {
         List<String> all = List.of("1-65535");
         Route older = route("off", null);
         Route newer = new Route(older.row(), older.definition(), null, true);
-        RouteEndpoint serving = new RouteEndpoint(List.of("2001:db8::1", "192.0.2.1"), RouteEndpoint.State.SERVING, null, 1, List.of());
+        RouteEndpoint serving =
+                new RouteEndpoint(List.of("2001:db8::1", "192.0.2.1"), RouteEndpoint.State.SERVING, null, 1, List.of());
 
         assertThat(older.usesSharedIpv4(all)).isFalse();
         assertThat(route("also", null).usesSharedIpv4(all)).isTrue();

@@ -317,7 +317,8 @@ class RouteHandlersTest {
         assertThat(create(raw(5353)).status()).isEqualTo(201);
         String id = create(udp(5353)).id();
         assertThat(create(udp(5353)).code()).isEqualTo("port_taken");
-        assertThat(create(udp(53)).json().path("hint").asText()).endsWith("vt config set 'edge.shared_ports=[\"53\",\"443\",\"1024-65535\"]'");
+        assertThat(create(udp(53)).json().path("hint").asText())
+                .endsWith("vt config set 'edge.shared_ports=[\"53\",\"443\",\"1024-65535\"]'");
         assertThat(create(udp(51820)).code()).isEqualTo("port_denied");
         assertThat(create(udp(7403)).code()).isEqualTo("port_denied");
         assertThat(create(udp(5354).put("hostname", "dns.test")).code()).isEqualTo("invalid_argument");
@@ -328,7 +329,10 @@ class RouteHandlersTest {
         shop.client().delete(shop.org() + "/routes/" + id);
         assertThat(create(udp(5353)).status()).isEqualTo(201);
         List<Route> served = server.control().store().read(Routes::served);
-        assertThat(served).filteredOn(route -> route.usesSharedIpv4(List.of("5353"))).extracting(Route::name).containsExactlyInAnyOrder("*:5353", "*:5353/udp");
+        assertThat(served)
+                .filteredOn(route -> route.usesSharedIpv4(List.of("5353")))
+                .extracting(Route::name)
+                .containsExactlyInAnyOrder("*:5353", "*:5353/udp");
     }
 
     @Test
@@ -336,8 +340,10 @@ class RouteHandlersTest {
         create(raw(22));
         create(raw(2222));
         try (TestMember edge = TestMember.enrolled(server, "edge", "edge-1")) {
-            ToEdge first = edge.follow(EdgeHello.newBuilder().setServesSharedPorts(true)).next();
-            assertThat(Json.read(first.getTableJson().toByteArray(), EdgeTable.class).routes())
+            ToEdge first = edge.follow(EdgeHello.newBuilder().setServesSharedPorts(true))
+                    .next();
+            assertThat(Json.read(first.getTableJson().toByteArray(), EdgeTable.class)
+                            .routes())
                     .hasSize(3)
                     .filteredOn(EdgeTable.Route::sharedIpv4)
                     .extracting(EdgeTable.Route::listenPort)

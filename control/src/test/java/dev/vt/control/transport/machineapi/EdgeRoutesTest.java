@@ -60,11 +60,25 @@ class EdgeRoutesTest {
     @Test
     void anOlderEdgeGetsNeitherUdpNorPlainHttpNorSharedIpv4() {
         EdgeTable.Route raw = route("raw", "tcp_raw", null, null);
-        EdgeTable.Route plain = new EdgeTable.Route("plain", "org_1", "env_1", "http", "own.test", 80, "off", List.of(), false, "round_robin", null, null, List.of());
+        EdgeTable.Route plain = new EdgeTable.Route(
+                "plain",
+                "org_1",
+                "env_1",
+                "http",
+                "own.test",
+                80,
+                "off",
+                List.of(),
+                false,
+                "round_robin",
+                null,
+                null,
+                List.of());
         List<EdgeTable.Route> all = List.of(raw.withSharedIpv4(true), route("dns", "udp", null, null), plain);
         EdgeHello.Builder edge = EdgeHello.newBuilder().setServesHttp(true).setTakesHttpOptions(true);
 
         assertThat(EdgeRoutes.understoodBy(edge.build(), all)).containsExactly(raw);
-        assertThat(EdgeRoutes.understoodBy(edge.setServesSharedPorts(true).build(), all)).isEqualTo(all);
+        assertThat(EdgeRoutes.understoodBy(edge.setServesSharedPorts(true).build(), all))
+                .isEqualTo(all);
     }
 }

@@ -81,7 +81,12 @@ public record EdgeSection(
         String hostnameProof,
 
         @Key(min = 1, max = 65535) List<Integer> deniedPorts,
-        @Key(words = {"443", "1024-65535"}, form = "[0-9]{1,5}(-[0-9]{1,5})?") List<String> sharedPorts,
+
+        @Key(
+                words = {"443", "1024-65535"},
+                form = "[0-9]{1,5}(-[0-9]{1,5})?")
+        List<String> sharedPorts,
+
         @Key(value = 80, min = 1, max = 65535) int httpPort,
         @Key(words = "", form = ".{0,180}") String appDomain,
         @Key(form = "[0-9A-Fa-f:.]{2,45}(/[0-9]{1,3})?") List<String> trustedProxies) {
