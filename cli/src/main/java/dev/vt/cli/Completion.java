@@ -150,7 +150,9 @@ final class Completion {
             case "--starter" ->
                 Starters.ALL.stream().map(Starters.Starter::name).toList();
             case "--kind" ->
-                path.contains("tokens") ? List.of("node", "edge", "server") : List.of("http", "tls_passthrough", "tcp_raw", "udp");
+                path.contains("tokens")
+                        ? List.of("node", "edge", "server")
+                        : List.of("http", "tls_passthrough", "tcp_raw", "udp");
             default -> List.of();
         };
     }

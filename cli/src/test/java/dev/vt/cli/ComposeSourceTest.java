@@ -28,7 +28,9 @@ class ComposeSourceTest {
     void launch() throws IOException {
         api = DeployGoldens.deployed(DeployGoldens.deployable(new StubApi()))
                 .on("GET " + APP + "/releases", Fixtures.page())
-                .on("POST " + APP + "/inspect-image", "{\"image_digest\":\"sha256:ab\",\"exposed_ports\":[\"80/tcp\"],\"volumes\":[\"/data\"]}");
+                .on(
+                        "POST " + APP + "/inspect-image",
+                        "{\"image_digest\":\"sha256:ab\",\"exposed_ports\":[\"80/tcp\"],\"volumes\":[\"/data\"]}");
         GoldenCases.changed(api, "PATCH " + E + "/secrets", "secrets.set", Fixtures.secrets(3));
         differing("");
         Files.writeString(home.resolve(".env"), "TAG=7.1\nWORD=hunter-two\n");
@@ -51,7 +53,9 @@ class ComposeSourceTest {
     }
 
     private void differing(String names) {
-        api.on("POST " + E + "/secrets/preview", "{\"added\":[],\"removed\":[],\"same\":[],\"restarts\":[],\"changed\":[" + names + "]}");
+        api.on(
+                "POST " + E + "/secrets/preview",
+                "{\"added\":[],\"removed\":[],\"same\":[],\"restarts\":[],\"changed\":[" + names + "]}");
     }
 
     private String vt(int exit, String command) {
@@ -62,7 +66,10 @@ class ComposeSourceTest {
     }
 
     private String sent(String call) {
-        return api.calls().stream().skip(callsBefore).filter(each -> each.startsWith(call + " ")).collect(Collectors.joining());
+        return api.calls().stream()
+                .skip(callsBefore)
+                .filter(each -> each.startsWith(call + " "))
+                .collect(Collectors.joining());
     }
 
     private String release() {
@@ -70,7 +77,8 @@ class ComposeSourceTest {
     }
 
     private void edit(String file, String from, String to) throws IOException {
-        Files.writeString(home.resolve(file), Files.readString(home.resolve(file)).replace(from, to));
+        Files.writeString(
+                home.resolve(file), Files.readString(home.resolve(file)).replace(from, to));
     }
 
     @Test
@@ -85,7 +93,9 @@ class ComposeSourceTest {
         vt(0, "manifest set processes.web.resources.memory=3Gi");
         vt(0, "deploy");
 
-        assertThat(release()).contains("blue", "shop:7.2", "3Gi", "/data", "MAIL_PASSWORD", "TOKEN").doesNotContain("hunter");
+        assertThat(release())
+                .contains("blue", "shop:7.2", "3Gi", "/data", "MAIL_PASSWORD", "TOKEN")
+                .doesNotContain("hunter");
         assertThat(sent("PATCH " + E + "/secrets")).contains("MAIL_PASSWORD", "DATABASE_URL");
         assertThat(vt(0, "deploy")).doesNotContain("commit it");
         vt(0, "manifest fmt --check");

@@ -57,17 +57,25 @@ class ProjectFilesTest {
     void launchStopsOnALossAndDeployPushesOnlyChangedFiles() throws IOException {
         try (StubApi api = DeployGoldens.deployed(DeployGoldens.deployable(new StubApi()))) {
             api.on("GET " + APP + "/releases", Fixtures.page())
-                    .on("POST " + APP + "/inspect-image", "{\"image_digest\":\"sha256:ab\",\"exposed_ports\":[],\"volumes\":[]}")
+                    .on(
+                            "POST " + APP + "/inspect-image",
+                            "{\"image_digest\":\"sha256:ab\",\"exposed_ports\":[],\"volumes\":[]}")
                     .on("GET /v1/capabilities", """
                             {"version": "1", "api": "v1", "features": [], "schemas": [], "limits": {}, "architectures": ["amd64"]}""")
                     .serve("/v2", this::registry);
             String image = api.url().replace("http://", "") + "/acme/base:1";
-            new LayoutWriter().directory("/www", 0755).write(
-                    home.resolve("layout"), ImageConfig.ofOci(Json.object().put("os", "linux").put("architecture", "amd64")));
+            new LayoutWriter()
+                    .directory("/www", 0755)
+                    .write(
+                            home.resolve("layout"),
+                            ImageConfig.ofOci(Json.object().put("os", "linux").put("architecture", "amd64")));
             vt(api, 0, "image push layout " + image);
-            Path page = Files.writeString(Files.createDirectory(home.resolve("site")).resolve("index.html"), "one");
-            Files.writeString(home.resolve("compose.yaml"),
-                    "services: {web: {image: '" + image + "', ports: ['127.0.0.1:80:80'], init: true, pid: host, volumes: ['./site:/www']}}");
+            Path page = Files.writeString(
+                    Files.createDirectory(home.resolve("site")).resolve("index.html"), "one");
+            Files.writeString(
+                    home.resolve("compose.yaml"),
+                    "services: {web: {image: '" + image
+                            + "', ports: ['127.0.0.1:80:80'], init: true, pid: host, volumes: ['./site:/www']}}");
             String launch = "launch --name shop --project web --hostname shop.example.com --publish web:80 --yes";
 
             assertThat(vt(api, 2, launch)).contains("--accept services.web.pid");
@@ -81,7 +89,9 @@ class ProjectFilesTest {
             assertThat(vt(api, 0, "plan")).contains("a deploy creates the image of process web");
             vt(api, 0, "deploy");
 
-            assertThat(api.calls().stream().filter(call -> call.startsWith("POST " + APP + "/releases")).distinct())
+            assertThat(api.calls().stream()
+                            .filter(call -> call.startsWith("POST " + APP + "/releases"))
+                            .distinct())
                     .hasSize(2)
                     .allMatch(call -> call.contains("/acme/shop:files-") && !call.contains("source ="));
         }

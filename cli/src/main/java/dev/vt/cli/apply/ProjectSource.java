@@ -53,7 +53,8 @@ final class ProjectSource implements AutoCloseable {
         this.file = switch (ProjectFile.read(bytes)) {
             case ProjectFile.Result.Valid(ProjectFile valid) -> valid;
             case ProjectFile.Result.Invalid(List<Finding> errors) -> {
-                if (Manifests.read(bytes) instanceof ManifestResult.Valid || ManifestOverlay.read(bytes).isPresent()) {
+                if (Manifests.read(bytes) instanceof ManifestResult.Valid
+                        || ManifestOverlay.read(bytes).isPresent()) {
                     throw invalid(
                             path.getFileName() + " is the manifest of an app, not a project file",
                             "vt deploy --manifest " + Hints.quote(given));
@@ -98,23 +99,21 @@ final class ProjectSource implements AutoCloseable {
         String key = "apps." + appName + ".envs." + name;
         String manifest = settings.manifest() == null ? app.manifest() : settings.manifest();
         String secrets = settings.secretsFile();
-        ManifestFile read = manifest == null ? null : manifest(existing(manifest, "the manifest of " + appName + "/" + name));
+        ManifestFile read =
+                manifest == null ? null : manifest(existing(manifest, "the manifest of " + appName + "/" + name));
         Map<String, byte[]> values = new TreeMap<>();
-        Optional.ofNullable(read).flatMap(ManifestFile::stack).ifPresent(stack -> values.putAll(stack.secretValues(name)));
+        Optional.ofNullable(read)
+                .flatMap(ManifestFile::stack)
+                .ifPresent(stack -> values.putAll(stack.secretValues(name)));
         // The project file takes precedence over the files of a Compose stack.
         values.keySet().removeAll(settings.sharedSecrets().keySet());
-        Optional.ofNullable(settings.databases()).ifPresent(attached -> values.keySet().removeAll(attached.keySet()));
+        Optional.ofNullable(settings.databases())
+                .ifPresent(attached -> values.keySet().removeAll(attached.keySet()));
         if (secrets != null) {
             values.putAll(secrets(existing(secrets, key + ".secrets_file")));
         }
-        DeclaredEnv env = new DeclaredEnv(
-                appName,
-                name,
-                settings,
-                read,
-                values,
-                images(settings),
-                volumeData(key, settings));
+        DeclaredEnv env =
+                new DeclaredEnv(appName, name, settings, read, values, images(settings), volumeData(key, settings));
         checkData(key, env);
         env.effective().ifPresent(effective -> checkScale(key, settings, effective));
         checkImages(key, env);

@@ -47,7 +47,9 @@ final class SecretPlanner implements ResourcePlanner {
         Set<String> names =
                 new TreeSet<>(Objects.requireNonNullElse(env.settings().secrets(), List.of()));
         names.addAll(env.secretValues().keySet());
-        Optional.ofNullable(env.manifest()).flatMap(ManifestFile::stack).ifPresent(stack -> names.addAll(stack.requiredSecrets()));
+        Optional.ofNullable(env.manifest())
+                .flatMap(ManifestFile::stack)
+                .ifPresent(stack -> names.addAll(stack.requiredSecrets()));
         names.addAll(env.databases().keySet());
         names.addAll(env.settings().sharedSecrets().keySet());
         for (DeclaredEnv other : state.declared) {

@@ -52,7 +52,10 @@ public final class ComposeStack {
      * @param storedSecrets returns the names of the secrets of the environment
      * @param image the flag {@code --image}
      */
-    public record Remote(ImageLookup images, Supplier<List<String>> storedSecrets, @Nullable String image) {
+    public record Remote(
+            ImageLookup images,
+            Supplier<List<String>> storedSecrets,
+            @Nullable String image) {
         public static final Remote NONE = new Remote(ImageLookup.OFFLINE, List::of, null);
     }
 
@@ -63,7 +66,9 @@ public final class ComposeStack {
         this.directory = manifest.toAbsolutePath().resolveSibling("").normalize();
         this.file = directory.resolve(settings.file());
         if (!Files.isRegularFile(file) || SourceFile.isFly(file)) {
-            throw invalid("the Compose file " + settings.file() + " was not found", "correct compose.file in " + manifest.getFileName());
+            throw invalid(
+                    "the Compose file " + settings.file() + " was not found",
+                    "correct compose.file in " + manifest.getFileName());
         }
         this.lockFile = ComposeLock.beside(manifest);
         this.lock = ComposeLock.read(lockFile);
@@ -82,11 +87,15 @@ public final class ComposeStack {
     }
 
     private Conversion convert(PrivateFiles privateFiles, ImageFacts.Source facts) throws IOException {
-        SourceFile.Options options = new SourceFile.Options(directory, settings.service(), settings.port(), settings.databaseHost(), facts);
+        SourceFile.Options options =
+                new SourceFile.Options(directory, settings.service(), settings.port(), settings.databaseHost(), facts);
         try {
-            return SourceFile.convertCompose(file, settings.file(), options.with(settings.publish(), settings.storage()), privateFiles);
+            return SourceFile.convertCompose(
+                    file, settings.file(), options.with(settings.publish(), settings.storage()), privateFiles);
         } catch (CliException e) {
-            throw SourceFile.IGNORE_HINT.equals(e.error().fix()) ? new CliException(e.error().withFix("correct the file")) : e;
+            throw SourceFile.IGNORE_HINT.equals(e.error().fix())
+                    ? new CliException(e.error().withFix("correct the file"))
+                    : e;
         }
     }
 
@@ -105,37 +114,50 @@ public final class ComposeStack {
             if (!changed.isEmpty() || !lock.masked().equivalent() || RecordedFiles.hasPlaceholder(merged.text())) {
                 throw invalid(
                         "cannot convert " + settings.file() + " without " + String.join(", ", files.replaced())
-                                + (changed.isEmpty() ? "" : ", because these secrets have changed: " + String.join(", ", changed.keySet())),
+                                + (changed.isEmpty()
+                                        ? ""
+                                        : ", because these secrets have changed: "
+                                                + String.join(", ", changed.keySet())),
                         "provide the missing files; if they are no longer used, delete " + lockFile.getFileName());
             }
         }
         conversion.requireAccepted(
-                settings.accept(), "correct " + settings.file() + ", or add each ID to compose.accept in " + manifest.getFileName());
+                settings.accept(),
+                "correct " + settings.file() + ", or add each ID to compose.accept in " + manifest.getFileName());
         return merged;
     }
 
     private ManifestOverlay.Merged merge(Conversion converted) {
         String image = overlay.imageRef().or(converted::image).orElse(null);
-        return overlay.apply(converted.manifest("app", "project", image, settings.hostname()), names(converted), additionalSecrets);
+        return overlay.apply(
+                converted.manifest("app", "project", image, settings.hostname()), names(converted), additionalSecrets);
     }
 
     /** Returns what the user has not seen at an earlier deploy, and what is missing now. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>(conversion.notes());
         notes.removeAll(lock.notes());
-        files.replaced().forEach(name -> notes.add(
-                name + " is missing; its settings come from " + lockFile.getFileName() + ", and its secrets stay as they are stored"));
-        images.unknown().forEach(name -> notes.add("the ports, volumes and health check of " + name + " are unknown until a release is created"));
-        newStorage().forEach((source, place) -> notes.add(source + " gets new storage in " + place
-                + "; if it was renamed, give it the earlier value in [compose.storage]"));
+        files.replaced()
+                .forEach(name -> notes.add(name + " is missing; its settings come from " + lockFile.getFileName()
+                        + ", and its secrets stay as they are stored"));
+        images.unknown()
+                .forEach(name -> notes.add(
+                        "the ports, volumes and health check of " + name + " are unknown until a release is created"));
+        newStorage()
+                .forEach((source, place) -> notes.add(source + " gets new storage in " + place
+                        + "; if it was renamed, give it the earlier value in [compose.storage]"));
         newAdditionalSecrets()
-                .forEach(name -> notes.add("the secret " + name
-                        + " goes to the processes with the app's image; to choose others, name it in their secrets.only"));
+                .forEach(
+                        name -> notes.add(
+                                "the secret " + name
+                                        + " goes to the processes with the app's image; to choose others, name it in their secrets.only"));
         return notes;
     }
 
     List<String> newAdditionalSecrets() {
-        return additionalSecrets.stream().filter(name -> !lock.additionalSecrets().contains(name)).toList();
+        return additionalSecrets.stream()
+                .filter(name -> !lock.additionalSecrets().contains(name))
+                .toList();
     }
 
     private Map<String, String> newStorage() {
@@ -180,7 +202,11 @@ public final class ComposeStack {
         Set<String> secrets = names(conversion);
         secrets.addAll(lock.secrets());
         ComposeLock next = new ComposeLock(
-                images.known(), files.replaced().isEmpty() ? mask() : lock.masked(), List.copyOf(secrets), additionalSecrets, conversion.notes());
+                images.known(),
+                files.replaced().isEmpty() ? mask() : lock.masked(),
+                List.copyOf(secrets),
+                additionalSecrets,
+                conversion.notes());
         if (!next.equals(lock)) {
             next.write(lockFile);
             changed.add(lockFile);
@@ -192,10 +218,14 @@ public final class ComposeStack {
     private ComposeLock.Masked mask() throws IOException {
         String merged = merge(conversion).text();
         String source = InputFiles.text(file);
-        List<String> secrets = conversion.secretValues().values().stream().map(value -> new String(value, UTF_8)).toList();
+        List<String> secrets = conversion.secretValues().values().stream()
+                .map(value -> new String(value, UTF_8))
+                .toList();
         ComposeLock.Masked masked = files.mask((name, value) -> {
             boolean used = name.startsWith("COMPOSE_")
-                    || Pattern.compile("(?m)^[^#\\n]*\\$\\{?" + Pattern.quote(name) + "\\b").matcher(source).find();
+                    || Pattern.compile("(?m)^[^#\\n]*\\$\\{?" + Pattern.quote(name) + "\\b")
+                            .matcher(source)
+                            .find();
             return (merged.contains(value) || (used && secrets.stream().noneMatch(secret -> secret.contains(value))))
                     && !PrivateFiles.isCredential(name, value);
         });
@@ -205,7 +235,8 @@ public final class ComposeStack {
         try {
             Conversion without = convert(new RecordedFiles(directory, masked, true), images);
             boolean equivalent = hash(merged).equals(hash(merge(without).text()));
-            return new ComposeLock.Masked(masked.envFiles(), masked.secretFiles(), RecordedFiles.digests(without), equivalent);
+            return new ComposeLock.Masked(
+                    masked.envFiles(), masked.secretFiles(), RecordedFiles.digests(without), equivalent);
         } catch (CliException needsValues) {
             return new ComposeLock.Masked(masked.envFiles(), masked.secretFiles(), Map.of(), false);
         }

@@ -17,10 +17,14 @@ public interface ImageLookup {
     Optional<ImageFacts> find(String reference);
 
     /** The response of {@code inspect-image}. */
-    record Inspection(List<String> exposedPorts, List<String> volumes, @Nullable ImageHealthCheck healthCheck) {}
+    record Inspection(
+            List<String> exposedPorts,
+            List<String> volumes,
+            @Nullable ImageHealthCheck healthCheck) {}
 
     static ImageFacts inspect(ApiClient api, String appPath, String reference) {
-        Inspection found = api.query(appPath + "/inspect-image", Map.of("image_ref", reference), "reading the image " + reference)
+        Inspection found = api.query(
+                        appPath + "/inspect-image", Map.of("image_ref", reference), "reading the image " + reference)
                 .as(Inspection.class);
         return new ImageFacts(ImageFacts.tcpPorts(found.exposedPorts().stream()), found.volumes(), found.healthCheck());
     }

@@ -66,7 +66,8 @@ final class RecordedFiles implements PrivateFiles {
     ComposeLock.Masked mask(BiPredicate<String, String> isPublic) {
         Map<String, String> placeholders = new HashMap<>();
         BinaryOperator<String> hide = (name, value) -> placeholders.computeIfAbsent(
-                value, _ -> PLACEHOLDER + Digests.sha256Hex(name.getBytes(UTF_8)).substring(0, 24));
+                value,
+                _ -> PLACEHOLDER + Digests.sha256Hex(name.getBytes(UTF_8)).substring(0, 24));
         Map<String, Map<String, String>> variables = new TreeMap<>();
         envFiles.forEach((file, values) -> {
             Map<String, String> copy = new TreeMap<>(values);

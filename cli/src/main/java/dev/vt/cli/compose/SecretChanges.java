@@ -51,10 +51,17 @@ public final class SecretChanges {
         String env = session.target().env().as(Key.class).name();
         Map<String, byte[]> values = stack.secretValues(env);
         List<String> stored = storedNames(session);
-        List<String> added = stack.requiredSecrets().stream().filter(name -> !stored.contains(name)).sorted().toList();
-        List<String> missing = added.stream().filter(name -> !values.containsKey(name)).toList();
+        List<String> added = stack.requiredSecrets().stream()
+                .filter(name -> !stored.contains(name))
+                .sorted()
+                .toList();
+        List<String> missing =
+                added.stream().filter(name -> !values.containsKey(name)).toList();
         if (!stack.storesSecretsIn(env)) {
-            session.err().println("note: the secrets of the Compose files are not applied, because compose.secrets_for does not name " + env);
+            session.err()
+                    .println(
+                            "note: the secrets of the Compose files are not applied, because compose.secrets_for does not name "
+                                    + env);
         }
         if (!missing.isEmpty()) {
             throw new CliException(CliError.of(
@@ -70,14 +77,19 @@ public final class SecretChanges {
     private static List<String> compare(Session session, Map<String, byte[]> values) {
         try {
             return session.api()
-                    .query(path(session) + "/preview", Map.of("values", encode(values, values.keySet())), "comparing secrets")
+                    .query(
+                            path(session) + "/preview",
+                            Map.of("values", encode(values, values.keySet())),
+                            "comparing secrets")
                     .as(Comparison.class)
                     .changed();
         } catch (CliException e) {
             if (e.error().exitCode() != 3) {
                 throw e;
             }
-            session.err().println("warning: changed secrets are not applied: " + Text.safe(e.error().message()));
+            session.err()
+                    .println("warning: changed secrets are not applied: "
+                            + Text.safe(e.error().message()));
             return List.of();
         }
     }
@@ -90,7 +102,8 @@ public final class SecretChanges {
     public Doc addTo(Doc plan) {
         List<@Nullable Object> changes = new ArrayList<>();
         added.forEach(name -> changes.add(change("create", name, "from the Compose files")));
-        changed.forEach(name -> changes.add(change("update", name, "the Compose files have another value; its processes restart")));
+        changed.forEach(name ->
+                changes.add(change("update", name, "the Compose files have another value; its processes restart")));
         Map<String, Object> members = new LinkedHashMap<>(plan.members());
         if (members.get("changes") instanceof List<?> own) {
             changes.addAll(own);
@@ -100,7 +113,8 @@ public final class SecretChanges {
     }
 
     private static Map<String, Object> change(String op, String name, String summary) {
-        return new TreeMap<>(Map.of("op", op, "kind", "secret", "name", name, "summary", summary, "destructive", false));
+        return new TreeMap<>(
+                Map.of("op", op, "kind", "secret", "name", name, "summary", summary, "destructive", false));
     }
 
     /** Precedes the plan, which is refused while a substituted secret is not set. */
@@ -115,13 +129,21 @@ public final class SecretChanges {
 
     /** Returns the response; empty if there is nothing to store. */
     private Optional<Doc> store(Session session, List<String> names, String step) {
-        return names.isEmpty() ? Optional.empty() : Optional.of(session.api()
-                    .mutate("PATCH", path(session), Map.of("set", encode(values, names)), session.idempotencyKey(step), "storing the secrets"));
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(session.api()
+                        .mutate(
+                                "PATCH",
+                                path(session),
+                                Map.of("set", encode(values, names)),
+                                session.idempotencyKey(step),
+                                "storing the secrets"));
     }
 
     private static Map<String, Object> encode(Map<String, byte[]> values, Collection<String> names) {
         Map<String, Object> encoded = new TreeMap<>();
-        names.forEach(name -> encoded.put(name, Map.of("base64", Base64.getEncoder().encodeToString(requireNonNull(values.get(name))))));
+        names.forEach(name -> encoded.put(
+                name, Map.of("base64", Base64.getEncoder().encodeToString(requireNonNull(values.get(name))))));
         return encoded;
     }
 

@@ -29,7 +29,12 @@ final class StackImages implements ImageFacts.Source {
     private final Set<String> unknown = new TreeSet<>();
 
     /** @param override the manifest's {@code image.ref} */
-    StackImages(ComposeStack.Remote remote, Map<String, ImageFacts> recorded, Conversion draft, Optional<String> override, Path directory) {
+    StackImages(
+            ComposeStack.Remote remote,
+            Map<String, ImageFacts> recorded,
+            Conversion draft,
+            Optional<String> override,
+            Path directory) {
         this.remote = remote;
         this.recorded = recorded;
         this.draft = draft;

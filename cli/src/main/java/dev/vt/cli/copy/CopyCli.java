@@ -12,7 +12,9 @@ public final class CopyCli implements CommandProvider {
                 .add("cp", CopyCommand::new)
                 .example("Copy a directory into an instance of the process web", "vt cp themes web:/var/www")
                 .example("Copy a file from a process that keeps crashing", "vt cp --rescue db:/data/db.conf .");
-        commands.extend("volumes", volumes -> volumes.add("upload", UploadCommand::new)
-                .example("Fill the volume data before the first deploy", "vt volumes upload data ./data"));
+        commands.extend(
+                "volumes",
+                volumes -> volumes.add("upload", UploadCommand::new)
+                        .example("Fill the volume data before the first deploy", "vt volumes upload data ./data"));
     }
 }

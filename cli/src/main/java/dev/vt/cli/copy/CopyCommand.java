@@ -40,7 +40,10 @@ final class CopyCommand extends VtCommand {
             description = "Local path, PROCESS:PATH or INSTANCE:PATH; DIR/. copies the content of a directory")
     private String source;
 
-    @Parameters(index = "1", paramLabel = "TARGET", description = "Path on the other side; an existing directory receives the copy")
+    @Parameters(
+            index = "1",
+            paramLabel = "TARGET",
+            description = "Path on the other side; an existing directory receives the copy")
     private String target;
 
     @Option(
@@ -57,18 +60,25 @@ final class CopyCommand extends VtCommand {
         boolean download = REMOTE.matcher(source).matches();
         Matcher remote = REMOTE.matcher(download ? source : target);
         if (!remote.matches() || (download && REMOTE.matcher(target).matches())) {
-            throw usage("exactly one path must be PROCESS:PATH or INSTANCE:PATH; start a local path that has a colon with ./");
+            throw usage(
+                    "exactly one path must be PROCESS:PATH or INSTANCE:PATH; start a local path that has a colon with ./");
         }
         String path = remote.group(3);
         int code = choice.run(
-                session, remote.group(1), remote.group(2), reason, download ? download(session, path) : upload(session, path));
+                session,
+                remote.group(1),
+                remote.group(2),
+                reason,
+                download ? download(session, path) : upload(session, path));
         if (code != 0) {
             boolean old = code == GuestTools.EXIT_UNSUPPORTED;
             throw new CliException(CliError.of(
                     "conflict",
                     5,
                     "invalid_state",
-                    old ? "the instance was started with a kernel bundle that cannot copy files" : "the copy failed in the instance, and may be incomplete",
+                    old
+                            ? "the instance was started with a kernel bundle that cannot copy files"
+                            : "the copy failed in the instance, and may be incomplete",
                     old ? "vt restart" : "correct the cause above, and repeat the command"));
         }
         if (globals.isJson()) {

@@ -34,7 +34,9 @@ record DirectoryArchive(@Nullable FileOwner owner, PrintStream warnings) {
     private void write(TarWriter tar, Path path, String name) throws IOException {
         BasicFileAttributes file = LocalFiles.attributes(path);
         TarEntry entry = new TarEntry(
-                file.isDirectory() ? TarEntry.Type.DIRECTORY : file.isSymbolicLink() ? TarEntry.Type.SYMLINK : TarEntry.Type.FILE,
+                file.isDirectory()
+                        ? TarEntry.Type.DIRECTORY
+                        : file.isSymbolicLink() ? TarEntry.Type.SYMLINK : TarEntry.Type.FILE,
                 bytes(name),
                 file.isSymbolicLink() ? bytes(Files.readSymbolicLink(path).toString()) : "",
                 LocalFiles.permissions(path),

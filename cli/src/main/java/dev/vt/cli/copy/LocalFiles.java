@@ -26,7 +26,9 @@ final class LocalFiles {
 
     /** @param name {@code uid} or {@code gid} */
     static long owner(Path path, String name) throws IOException {
-        return isUnix(path) ? Integer.toUnsignedLong((int) Files.getAttribute(path, "unix:" + name, NOFOLLOW_LINKS)) : 0;
+        return isUnix(path)
+                ? Integer.toUnsignedLong((int) Files.getAttribute(path, "unix:" + name, NOFOLLOW_LINKS))
+                : 0;
     }
 
     static void setPermissions(Path path, int mode) throws IOException {

@@ -51,8 +51,11 @@ final class Transfers {
             throws IOException, InterruptedException {
         Pipe pipe = Pipe.open();
         AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-        Thread local = start(pipe.source(), failure, source ->
-                reader.use(new DataInputStream(new BufferedInputStream(Channels.newInputStream(source), BUFFER))));
+        Thread local = start(
+                pipe.source(),
+                failure,
+                source -> reader.use(
+                        new DataInputStream(new BufferedInputStream(Channels.newInputStream(source), BUFFER))));
         int code;
         try (OutputStream out = Channels.newOutputStream(pipe.sink())) {
             code = ExecOptions.save(session, grant, out);
@@ -67,7 +70,8 @@ final class Transfers {
     }
 
     /** Records a failure before it closes its end of the pipe. */
-    private static <C extends Closeable> Thread start(C end, AtomicReference<@Nullable Exception> failure, Local<C> work) {
+    private static <C extends Closeable> Thread start(
+            C end, AtomicReference<@Nullable Exception> failure, Local<C> work) {
         return Thread.ofVirtual().name("copy").start(() -> {
             try (end) {
                 try {

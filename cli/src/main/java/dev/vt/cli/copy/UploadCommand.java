@@ -25,7 +25,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt volumes upload}: fills a volume that was never mounted. Before the first deploy, it creates the manifest's volumes. */
-@Command(name = "upload", description = "Fill a new volume from a directory or tar archive, before its process first starts")
+@Command(
+        name = "upload",
+        description = "Fill a new volume from a directory or tar archive, before its process first starts")
 @SuppressWarnings("NullAway.Init")
 final class UploadCommand extends VtCommand {
     private record Resource(String id, String name) {}
@@ -36,7 +38,10 @@ final class UploadCommand extends VtCommand {
     @Parameters(index = "1", paramLabel = "SOURCE", description = "Directory, or uncompressed tar archive")
     private String source;
 
-    @Option(names = "--owner", paramLabel = "UID:GID", description = "Owner of the files of a directory (default: their local owners)")
+    @Option(
+            names = "--owner",
+            paramLabel = "UID:GID",
+            description = "Owner of the files of a directory (default: their local owners)")
     private @Nullable String owner;
 
     @Option(
@@ -48,7 +53,10 @@ final class UploadCommand extends VtCommand {
     @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
     private @Nullable String manifest;
 
-    @Option(names = "--image", paramLabel = "REF", description = "Image of the first deploy; overrides image.ref in the manifest")
+    @Option(
+            names = "--image",
+            paramLabel = "REF",
+            description = "Image of the first deploy; overrides image.ref in the manifest")
     private @Nullable String image;
 
     @Override
@@ -67,7 +75,8 @@ final class UploadCommand extends VtCommand {
         }
         Waiter.Result created = upload.awaitCreation(volume);
         if (created.outcome() != Outcome.SUCCEEDED) {
-            throw failure(created.outcome().exitCode(), "is not ready", "vt volumes describe " + upload.fullName(volume));
+            throw failure(
+                    created.outcome().exitCode(), "is not ready", "vt volumes describe " + upload.fullName(volume));
         }
         if (!(directory ? upload.fill(volume, path, out -> archive.write(path, out)) : upload.fill(volume, path))) {
             throw failure(5, "has been mounted or filled before, and is unchanged", "vt cp SOURCE PROCESS:PATH");
@@ -98,7 +107,8 @@ final class UploadCommand extends VtCommand {
                 .map(each -> each.name())
                 .toList();
         if (!declared.contains(volume)) {
-            throw usage("the manifest has no volume " + volume + (declared.isEmpty() ? "" : "; use one of " + Names.some(declared)));
+            throw usage("the manifest has no volume " + volume
+                    + (declared.isEmpty() ? "" : "; use one of " + Names.some(declared)));
         }
         Doc _ = session.change(
                 "POST",
@@ -108,6 +118,7 @@ final class UploadCommand extends VtCommand {
     }
 
     private CliException failure(int exitCode, String problem, String fix) {
-        return new CliException(CliError.of("conflict", exitCode, "invalid_state", "volume " + volume + " " + problem, fix));
+        return new CliException(
+                CliError.of("conflict", exitCode, "invalid_state", "volume " + volume + " " + problem, fix));
     }
 }

@@ -21,7 +21,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Fills the volumes of an environment. Their nodes refuse to overwrite data. */
-public record VolumeUpload(Session session, String envId, FollowOptions options, @Nullable String reason) {
+public record VolumeUpload(
+        Session session,
+        String envId,
+        FollowOptions options,
+        @Nullable String reason) {
     record Volume(String id, String name, String manifestName, String status, String reasonCode) {}
 
     /** @param name the name in the manifest, the full name or the ID */
@@ -29,7 +33,8 @@ public record VolumeUpload(Session session, String envId, FollowOptions options,
         String path = ApiClient.path(session.target().orgPath() + "/volumes", "env_id", envId);
         return session.api().list(path, "listing volumes").stream()
                 .map(item -> item.as(Volume.class))
-                .filter(volume -> List.of(volume.manifestName(), volume.name(), volume.id()).contains(name))
+                .filter(volume -> List.of(volume.manifestName(), volume.name(), volume.id())
+                        .contains(name))
                 .findFirst();
     }
 
@@ -60,7 +65,8 @@ public record VolumeUpload(Session session, String envId, FollowOptions options,
         return fill(name, archive, out -> Files.copy(archive, out));
     }
 
-    boolean fill(String name, Path source, Transfers.Local<DataOutputStream> archive) throws IOException, InterruptedException {
+    boolean fill(String name, Path source, Transfers.Local<DataOutputStream> archive)
+            throws IOException, InterruptedException {
         Volume volume = require(name);
         String activity = "filling volume " + volume.name();
         session.note(activity);

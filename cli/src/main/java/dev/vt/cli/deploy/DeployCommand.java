@@ -97,7 +97,12 @@ class DeployCommand extends VtCommand {
         Doc env = session.target().env();
         SecretChanges secrets = source.secretChanges(session);
         if (dryRun) {
-            show(session, source, secrets.addTo(plan(session, body(source.planBody(session), processes))), showValues, session.out());
+            show(
+                    session,
+                    source,
+                    secrets.addTo(plan(session, body(source.planBody(session), processes))),
+                    showValues,
+                    session.out());
             return 0;
         }
         if (secrets.isEmpty()) {
@@ -272,7 +277,10 @@ class DeployCommand extends VtCommand {
                 next);
         if (unchanged && storedSecrets.isPresent()) {
             String sentence = "changed the secrets of " + app + " in " + name;
-            return EnvWait.finish(session, wait, new Receipt(sentence, receipt.target(), storedSecrets.get(), session.idempotencyKey(), next));
+            return EnvWait.finish(
+                    session,
+                    wait,
+                    new Receipt(sentence, receipt.target(), storedSecrets.get(), session.idempotencyKey(), next));
         }
         return DeployWait.finish(
                 session, wait, receipt, deployId, "deploy of " + app + " v" + release.str("number") + " to " + name);

@@ -64,6 +64,8 @@ final class Plans {
     }
 
     static List<Doc> destructive(Doc plan) {
-        return plan.list("changes").stream().filter(change -> change.flag("destructive")).toList();
+        return plan.list("changes").stream()
+                .filter(change -> change.flag("destructive"))
+                .toList();
     }
 }

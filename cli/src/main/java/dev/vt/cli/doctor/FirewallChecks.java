@@ -20,7 +20,9 @@ final class FirewallChecks {
     private static final String NAME = "firewall";
     private static final List<String> PORTS =
             List.of("80/tcp", "443/tcp", "8440/tcp", "8441/tcp", "7403:7404/udp", "7410/tcp", "51820/udp");
-    private static final Pattern EDGE_SOCKET = Pattern.compile("^(tcp|udp) +\\S+ +\\d+ +\\d+ +(?!127\\.|\\[::1]|\\[::ffff:127\\.)\\S+:(\\d+) .*/vt-edge\\.service", Pattern.MULTILINE);
+    private static final Pattern EDGE_SOCKET = Pattern.compile(
+            "^(tcp|udp) +\\S+ +\\d+ +\\d+ +(?!127\\.|\\[::1]|\\[::ffff:127\\.)\\S+:(\\d+) .*/vt-edge\\.service",
+            Pattern.MULTILINE);
     private static final Path PROGRAMS = Path.of("/usr/sbin");
     private static final int TIMEOUT_SECONDS = 20;
 
@@ -48,8 +50,11 @@ final class FirewallChecks {
     /** Returns the ports on which the edge listens outside loopback, which include those of TCP and UDP routes. */
     private static List<String> edgePorts(Function<List<String>, String> run) {
         try {
-            return EDGE_SOCKET.matcher(run.apply(List.of("ss", "-Hlntu", "--cgroup"))).results()
-                    .map(socket -> socket.group(2) + "/" + socket.group(1)).toList();
+            return EDGE_SOCKET
+                    .matcher(run.apply(List.of("ss", "-Hlntu", "--cgroup")))
+                    .results()
+                    .map(socket -> socket.group(2) + "/" + socket.group(1))
+                    .toList();
         } catch (UncheckedIOException withoutSs) {
             return List.of();
         }
@@ -59,8 +64,10 @@ final class FirewallChecks {
         if (!status.contains("Status: active") || status.contains("allow (incoming)")) {
             return List.of();
         }
-        List<String> closed =
-                Stream.concat(PORTS.stream(), edgePorts.stream()).distinct().filter(port -> !allows(status, port)).toList();
+        List<String> closed = Stream.concat(PORTS.stream(), edgePorts.stream())
+                .distinct()
+                .filter(port -> !allows(status, port))
+                .toList();
         if (closed.isEmpty()) {
             return List.of();
         }

@@ -10,7 +10,8 @@ import picocli.CommandLine.Option;
 public final class InstanceChoice {
     @Option(
             names = "--rescue",
-            description = "Use a temporary instance with the volumes of a process that does not start; a process with a private volume is stopped meanwhile")
+            description =
+                    "Use a temporary instance with the volumes of a process that does not start; a process with a private volume is stopped meanwhile")
     private boolean rescue;
 
     /** Returns an exit code. */
@@ -19,14 +20,17 @@ public final class InstanceChoice {
         int in(String instanceId) throws Exception;
     }
 
-    public int run(Session session, @Nullable String instance, @Nullable String process, @Nullable String reason, Work work)
+    public int run(
+            Session session, @Nullable String instance, @Nullable String process, @Nullable String reason, Work work)
             throws Exception {
         if (!rescue) {
             return work.in(instance == null ? ReadyInstance.choose(session, process) : instance);
         }
         if (process == null || instance != null) {
             throw new CliException(CliError.usage(
-                    "invalid_argument", "--rescue requires a process type, and no instance", "vt ssh --rescue --process TYPE"));
+                    "invalid_argument",
+                    "--rescue requires a process type, and no instance",
+                    "vt ssh --rescue --process TYPE"));
         }
         return new Rescue(session, process).run(reason, work);
     }

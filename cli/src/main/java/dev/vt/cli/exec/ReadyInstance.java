@@ -20,7 +20,8 @@ final class ReadyInstance {
         TreeMap<String, String> newest = new TreeMap<>();
         for (Doc item : session.api().list(session.target().envPath() + "/instances", "listing instances")) {
             String type = item.str("process_type");
-            if (item.str("status").equals("ready") && (process == null ? !type.equals(SharedVolumes.SERVER) : process.equals(type))) {
+            if (item.str("status").equals("ready")
+                    && (process == null ? !type.equals(SharedVolumes.SERVER) : process.equals(type))) {
                 newest.merge(type, item.str("id"), (a, b) -> a.compareTo(b) > 0 ? a : b);
             }
         }

@@ -48,7 +48,8 @@ final class Rescue {
     int run(@Nullable String reason, InstanceChoice.Work work) throws Exception {
         Map<String, Object> body = new TreeMap<>(Map.of("process_type", process, "rescue", true));
         Optional.ofNullable(reason).ifPresent(text -> body.put("reason", text));
-        String id = changes.mutate("POST", env + "/tasks", body, session.idempotencyKey("rescue"), "starting a rescue task")
+        String id = changes.mutate(
+                        "POST", env + "/tasks", body, session.idempotencyKey("rescue"), "starting a rescue task")
                 .as(Created.class)
                 .resource()
                 .id();
@@ -61,7 +62,11 @@ final class Rescue {
             return work.in(await(id, this::isReady).instanceId());
         } finally {
             Doc _ = changes.mutate(
-                    "POST", org + "/tasks/" + id + "/cancel", Map.of(), session.idempotencyKey("cancel"), "cancelling task " + id);
+                    "POST",
+                    org + "/tasks/" + id + "/cancel",
+                    Map.of(),
+                    session.idempotencyKey("cancel"),
+                    "cancelling task " + id);
         }
     }
 
@@ -103,13 +108,16 @@ final class Rescue {
 
     private Task await(String id, Predicate<Task> condition) {
         for (int polls = 0; ; polls++) {
-            Task task = session.api().get(org + "/tasks/" + id, "reading task " + id).as(Task.class);
+            Task task = session.api()
+                    .get(org + "/tasks/" + id, "reading task " + id)
+                    .as(Task.class);
             if (polls == MAX_POLLS || !(isPlaced(task) || task.status().equals("pending"))) {
                 throw new CliException(CliError.of(
                         "transient",
                         6,
                         "unavailable",
-                        "the rescue task did not become ready: " + (task.detail().isEmpty() ? task.status() : task.detail()),
+                        "the rescue task did not become ready: "
+                                + (task.detail().isEmpty() ? task.status() : task.detail()),
                         "vt tasks logs " + id));
             }
             if (condition.test(task)) {

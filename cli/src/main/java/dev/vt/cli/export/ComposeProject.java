@@ -71,7 +71,9 @@ final class ComposeProject {
         this.input = input;
         this.manifest = input.manifest().effective(input.env());
         Map<String, Object> services = new LinkedHashMap<>();
-        manifest.processes().values().stream().filter(process -> !process.servesVolumes()).forEach(process -> services.put(process.name(), service(process)));
+        manifest.processes().values().stream()
+                .filter(process -> !process.servesVolumes())
+                .forEach(process -> services.put(process.name(), service(process)));
         if (manifest.releaseCommand() != null) {
             omissions.add("Compose does not run the release command; use docker compose run before an upgrade");
         }
@@ -156,7 +158,9 @@ final class ComposeProject {
         put.accept("volumes", volumes);
         put.accept("depends_on", dependencies(process));
         if (!process.settings().aliases().isEmpty()) {
-            put.accept("networks", Map.of("default", Map.of("aliases", process.settings().aliases())));
+            put.accept(
+                    "networks",
+                    Map.of("default", Map.of("aliases", process.settings().aliases())));
         }
         put.accept("healthcheck", healthcheck(process));
         put.accept("restart", scheduled ? "no" : restart(process.restart()));
@@ -180,13 +184,17 @@ final class ComposeProject {
     private List<Map<String, Object>> volumes(ProcessSpec process) {
         List<Map<String, Object>> volumes = new ArrayList<>();
         input.mounts().stream()
-                .filter(mount -> mount.process().equals(process.name()) && !mount.path().startsWith(SharedVolumes.ROOT))
+                .filter(mount ->
+                        mount.process().equals(process.name()) && !mount.path().startsWith(SharedVolumes.ROOT))
                 .forEach(mount -> volumes.add(bind("volumes/" + mount.volume(), mount.path(), mount.readOnly())));
         for (ProcessSpec.Bind part : process.binds()) {
-String subpath = part.subpath().isEmpty() ? "" : "/" + part.subpath();
-input.mounts().stream().filter(mount -> mount.path().equals(SharedVolumes.ROOT + part.volume())).forEach(mount -> volumes.add(bind("volumes/" + mount.volume() + subpath, part.path(), part.readOnly())));
-}
-process.files().forEach(file -> volumes.add(manifestFile(process, file)));
+            String subpath = part.subpath().isEmpty() ? "" : "/" + part.subpath();
+            input.mounts().stream()
+                    .filter(mount -> mount.path().equals(SharedVolumes.ROOT + part.volume()))
+                    .forEach(mount ->
+                            volumes.add(bind("volumes/" + mount.volume() + subpath, part.path(), part.readOnly())));
+        }
+        process.files().forEach(file -> volumes.add(manifestFile(process, file)));
         return volumes;
     }
 
@@ -338,8 +346,10 @@ process.files().forEach(file -> volumes.add(manifestFile(process, file)));
             ports.add((restricted ? "127.0.0.1:" : "") + host + ":" + port);
         });
         input.routes().stream()
-                .filter(route -> route.kind().equals("udp") && route.target().processType().equals(process.name()))
-                .forEach(route -> ports.add(route.listenPort() + ":" + route.target().port() + "/udp"));
+                .filter(route -> route.kind().equals("udp")
+                        && route.target().processType().equals(process.name()))
+                .forEach(route ->
+                        ports.add(route.listenPort() + ":" + route.target().port() + "/udp"));
         return ports;
     }
 

@@ -62,11 +62,13 @@ public final class ProcessImages {
     private String withFiles(String image, LocalSources sources) throws IOException {
         ProjectLayer layer = new ProjectLayer(directory, sources);
         ImageReference base = PushTarget.reference(image);
-        Platform platform = new Platform("linux", ImageBuild.platformOfNodes(session).substring("linux/".length()));
+        Platform platform =
+                new Platform("linux", ImageBuild.platformOfNodes(session).substring("linux/".length()));
         try (TempDirectory scratch = new TempDirectory(session)) {
             PushTarget origin = PushTarget.of(session, base.registry(), new LoginOptions());
             OciDigest pinned = origin.digest(base, platform);
-            String content = Digests.sha256Hex((pinned.hex() + layer.contentDigest().hex()).getBytes(StandardCharsets.UTF_8));
+            String content =
+                    Digests.sha256Hex((pinned.hex() + layer.contentDigest().hex()).getBytes(StandardCharsets.UTF_8));
             ImageReference result = PushTarget.inBuiltIn(session, repository + ":files-" + content.substring(0, 24));
             PushTarget registry = PushTarget.of(session, result.registry(), new LoginOptions());
             if (exists(registry, result, platform)) {
@@ -77,7 +79,11 @@ public final class ProcessImages {
                 return image;
             }
             PushCommand.note(session, "adding the project files of " + sources.process() + " to " + image);
-            origin.pull(PushTarget.reference(base.repository() + "@" + pinned), new ImagePuller(scratch.directory()), platform, "base");
+            origin.pull(
+                    PushTarget.reference(base.repository() + "@" + pinned),
+                    new ImagePuller(scratch.directory()),
+                    platform,
+                    "base");
             layer.appendTo(scratch.directory());
             registry.push(ImageLayout.open(scratch.directory()), result);
             return result.toString();
@@ -91,7 +97,8 @@ public final class ProcessImages {
         }
     }
 
-    private static boolean exists(PushTarget registry, ImageReference image, Platform platform) throws InterruptedException {
+    private static boolean exists(PushTarget registry, ImageReference image, Platform platform)
+            throws InterruptedException {
         try {
             OciDigest _ = registry.digest(image, platform);
             return true;
@@ -104,6 +111,8 @@ public final class ProcessImages {
     }
 
     private void warnOfPlan(LocalSources sources) {
-        session.err().println("warning: a deploy creates the image of process " + sources.process() + "; the plan shows another in its place");
+        session.err()
+                .println("warning: a deploy creates the image of process " + sources.process()
+                        + "; the plan shows another in its place");
     }
 }

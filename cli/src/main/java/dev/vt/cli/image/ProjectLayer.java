@@ -48,7 +48,8 @@ final class ProjectLayer {
         for (ProjectCopy copy : sources.copies()) {
             Path root = directory.resolve(Objects.requireNonNull(copy.source())).normalize();
             if (!Files.exists(root)) {
-                throw LoginOptions.invalid("file not found: " + root, "correct processes." + sources.process() + ".copy");
+                throw LoginOptions.invalid(
+                        "file not found: " + root, "correct processes." + sources.process() + ".copy");
             }
             add(root, copy.path(), sources);
         }
@@ -58,8 +59,11 @@ final class ProjectLayer {
 
     private void add(Path root, String path, LocalSources sources) throws IOException {
         boolean directory = Files.isDirectory(root);
-        String staging = sources.mountPaths().stream().anyMatch(mount -> (path + "/").startsWith(mount + "/")) ? ProjectCopy.STAGING : "";
-        List<String> covered = Stream.concat(sources.mountPaths().stream(), sources.copies().stream().map(ProjectCopy::path))
+        String staging = sources.mountPaths().stream().anyMatch(mount -> (path + "/").startsWith(mount + "/"))
+                ? ProjectCopy.STAGING
+                : "";
+        List<String> covered = Stream.concat(
+                        sources.mountPaths().stream(), sources.copies().stream().map(ProjectCopy::path))
                 .filter(other -> other.startsWith(path + "/"))
                 .toList();
         // As under a bind mount, the image's own content is hidden. It then does not fill a new volume either.
@@ -130,13 +134,20 @@ final class ProjectLayer {
                 if (file == null) {
                     tar.write(TarEntry.file(name, 0644, 0), null);
                 } else if (type == TarEntry.Type.SYMLINK) {
-                    tar.write(TarEntry.symlink(name, bytes(Files.readSymbolicLink(file).toString())), null);
+                    tar.write(
+                            TarEntry.symlink(
+                                    name, bytes(Files.readSymbolicLink(file).toString())),
+                            null);
                 } else if (type == TarEntry.Type.DIRECTORY) {
                     tar.write(TarEntry.directory(name + "/", mode(file)), null);
                 } else {
-                    long time = withTimes ? Math.max(0, Files.getLastModifiedTime(file).toMillis() / 1000) : 0;
+                    long time = withTimes
+                            ? Math.max(0, Files.getLastModifiedTime(file).toMillis() / 1000)
+                            : 0;
                     try (InputStream content = Files.newInputStream(file)) {
-                        tar.write(new TarEntry(type, name, "", mode(file), 0, 0, time, Files.size(file), Map.of(), 0), content);
+                        tar.write(
+                                new TarEntry(type, name, "", mode(file), 0, 0, time, Files.size(file), Map.of(), 0),
+                                content);
                     }
                 }
             }

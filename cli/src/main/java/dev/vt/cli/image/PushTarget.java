@@ -156,14 +156,11 @@ final class PushTarget {
     }
 
     /** @throws ImageException if the registry does not deliver the image */
-    void pull(ImageReference reference, ImagePuller into, Platform platform, String name) throws IOException, InterruptedException {
+    void pull(ImageReference reference, ImagePuller into, Platform platform, String name)
+            throws IOException, InterruptedException {
         try (RegistryClient client =
                 isBuiltIn() ? new RegistryClient(OPTIONS) : new RegistryClient(OPTIONS, Retries.brief(wait -> {}))) {
-            into.pull(
-                    client,
-                    client.repository(reference, external.orElseGet(this::token), route),
-                    platform,
-                    name);
+            into.pull(client, client.repository(reference, external.orElseGet(this::token), route), platform, name);
         }
     }
 

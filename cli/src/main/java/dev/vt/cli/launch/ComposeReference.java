@@ -20,12 +20,19 @@ final class ComposeReference {
     private ComposeReference() {}
 
     static String relative(Path directory, Path file) {
-        return directory.toAbsolutePath().normalize().relativize(file.toAbsolutePath().normalize()).toString().replace('\\', '/');
+        return directory
+                .toAbsolutePath()
+                .normalize()
+                .relativize(file.toAbsolutePath().normalize())
+                .toString()
+                .replace('\\', '/');
     }
 
     /** The secrets of an environment that is already in use are not overwritten unless the user asks for that. */
     static List<String> secretsFor(LaunchTarget target, boolean stored) {
-        return stored || !target.mayBeDeployed() ? List.of(target.env().as(Named.class).name()) : List.of();
+        return stored || !target.mayBeDeployed()
+                ? List.of(target.env().as(Named.class).name())
+                : List.of();
     }
 
     /** @param image replaces the image of the main service */
@@ -42,7 +49,8 @@ final class ComposeReference {
         // A value here would hide a limit that the Compose file sets later.
         return manifest.text()
                 + conversion.defaultMemoryProcesses().stream()
-                        .map(name -> "\n[processes." + name + ".resources] # memory is 512Mi unless it is set here or in the Compose file\n")
+                        .map(name -> "\n[processes." + name
+                                + ".resources] # memory is 512Mi unless it is set here or in the Compose file\n")
                         .collect(Collectors.joining());
     }
 
@@ -50,7 +58,9 @@ final class ComposeReference {
     static void writeLock(Path manifest, LaunchDefaults defaults) throws IOException {
         Optional<ManifestOverlay> overlay = ManifestOverlay.read(Files.readAllBytes(manifest));
         if (overlay.isPresent()) {
-            List<Path> _ = new ComposeStack(manifest, overlay.get(), new ComposeStack.Remote(defaults::known, List::of, null)).save();
+            List<Path> _ = new ComposeStack(
+                            manifest, overlay.get(), new ComposeStack.Remote(defaults::known, List::of, null))
+                    .save();
         }
     }
 }

@@ -17,7 +17,8 @@ final class LaunchChoices {
     @Option(
             names = "--publish",
             paramLabel = "SERVICE:PORT",
-            description = "Give a private port of a Compose service a route; append =HOSTNAME or =/PATH to choose its address; repeatable")
+            description =
+                    "Give a private port of a Compose service a route; append =HOSTNAME or =/PATH to choose its address; repeatable")
     private List<String> publish = new ArrayList<>();
 
     @Option(
@@ -53,7 +54,10 @@ final class LaunchChoices {
     void acceptLosses(Session session, Conversion conversion) {
         StringBuilder flags = new StringBuilder();
         for (Loss loss : conversion.losses()) {
-            if (accepted.contains(loss.id()) || accept.contains("all") || accept.contains(loss.id()) || ask(session, loss + ". Accept?")) {
+            if (accepted.contains(loss.id())
+                    || accept.contains("all")
+                    || accept.contains(loss.id())
+                    || ask(session, loss + ". Accept?")) {
                 accepted.add(loss.id());
             } else {
                 flags.append(" --accept ").append(Hints.quote(loss.id()));

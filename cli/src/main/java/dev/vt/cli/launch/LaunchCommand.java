@@ -88,7 +88,9 @@ final class LaunchCommand extends VtCommand {
     @Option(names = "--name", paramLabel = "APP", description = "Name of the app (default: the name of the directory)")
     private @Nullable String name;
 
-    @Option(names = "--convert", description = "Write a complete vt.toml instead of one that refers to the Compose file")
+    @Option(
+            names = "--convert",
+            description = "Write a complete vt.toml instead of one that refers to the Compose file")
     private boolean complete;
 
     @Option(names = "--no-deploy", hidden = true, description = "No effect: launch never deploys")
@@ -176,8 +178,7 @@ final class LaunchCommand extends VtCommand {
         }
         String file = session.shell().workingDirectory().relativize(source).toString();
         // The server reads images only for an existing app, so the first conversion checks the file without them.
-        Conversion draft = SourceFile.convert(
-                source, file, options(directory, null, _ -> ImageFacts.NONE));
+        Conversion draft = SourceFile.convert(source, file, options(directory, null, _ -> ImageFacts.NONE));
         String ref = image != null ? image : draft.image().orElse(null);
         requireValid(file, draft.manifest("app", "project", ref, "app.example.com"));
         choices.acceptLosses(session, draft);
@@ -189,17 +190,16 @@ final class LaunchCommand extends VtCommand {
         Optional<Path> dockerfile = ImageBuild.file(directory, draft.build());
         ImageFacts.Source images = each -> defaults.image(
                 target.app(), dockerfile, Objects.equals(each, draft.image().orElse(null)) ? ref : each);
-        Conversion conversion =
-                SourceFile.convert(source, file, options(directory, null, images));
+        Conversion conversion = SourceFile.convert(source, file, options(directory, null, images));
         choices.acceptLosses(session, conversion);
         if (hostname != null && !conversion.servesHttp()) {
-            throw usage("--hostname requires an HTTP port, and " + file + " has none; for a Compose file, add --publish or --port");
+            throw usage("--hostname requires an HTTP port, and " + file
+                    + " has none; for a Compose file, add --publish or --port");
         }
         LaunchDatabase database =
                 managed.map(replaced -> LaunchDatabase.create(target, replaced)).orElse(null);
         if (database != null) {
-            conversion = SourceFile.convert(
-                    source, file, options(directory, database.host(), images));
+            conversion = SourceFile.convert(source, file, options(directory, database.host(), images));
         }
         Map<String, byte[]> found = conversion.secretValues();
         // With a managed database, the secrets of an earlier launch would name the service that it replaces.
@@ -228,7 +228,8 @@ final class LaunchCommand extends VtCommand {
         Path manifest = write(
                 directory,
                 complete || SourceFile.isFly(source)
-                        ? conversion.manifest(target.app().str("name"), target.project().str("name"), ref, host)
+                        ? conversion.manifest(
+                                target.app().str("name"), target.project().str("name"), ref, host)
                         : ComposeReference.text(target, settings, image, conversion));
         ComposeReference.writeLock(manifest, defaults);
         List<String> warnings =

@@ -89,7 +89,8 @@ final class LaunchDefaults {
 
     private ImageFacts inspect(Doc app, String reference) {
         try {
-            return ImageLookup.inspect(session.api().once(), session.target().orgPath() + "/apps/" + app.str("id"), reference);
+            return ImageLookup.inspect(
+                    session.api().once(), session.target().orgPath() + "/apps/" + app.str("id"), reference);
         } catch (CliException e) {
             if (session.shell().interrupts().raised()) {
                 throw e;

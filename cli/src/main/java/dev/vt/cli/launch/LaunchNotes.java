@@ -33,15 +33,21 @@ record LaunchNotes(List<String> skipped, List<Map.Entry<String, String>> lines, 
         conversion.routeLines(hostname).forEach(route -> lines.add(Map.entry("route", route)));
         byte[] text = conversion.manifest("app", "project", null, hostname).getBytes(StandardCharsets.UTF_8);
         if (Manifests.read(text) instanceof ManifestResult.Valid valid) {
-            Collection<ProcessSpec> processes = valid.manifest().effective("").processes().values();
+            Collection<ProcessSpec> processes =
+                    valid.manifest().effective("").processes().values();
             fields.put("memory_bytes", memory(processes.stream()));
-            lines.add(Map.entry("memory", Sizes.text(memory(processes.stream())) + " in all; " + fit(processes, nodeMemory(session))));
+            lines.add(Map.entry(
+                    "memory",
+                    Sizes.text(memory(processes.stream())) + " in all; " + fit(processes, nodeMemory(session))));
         }
         if (!conversion.defaultMemoryProcesses().isEmpty()) {
-            lines.add(Map.entry("memory", "512Mi was chosen for " + String.join(", ", conversion.defaultMemoryProcesses())
-                    + "; a process is killed above its limit"));
+            lines.add(Map.entry(
+                    "memory",
+                    "512Mi was chosen for " + String.join(", ", conversion.defaultMemoryProcesses())
+                            + "; a process is killed above its limit"));
         }
-        List<String> accepted = conversion.losses().stream().map(Object::toString).toList();
+        List<String> accepted =
+                conversion.losses().stream().map(Object::toString).toList();
         fields.put("accepted", accepted);
         accepted.forEach(loss -> lines.add(Map.entry("accepted", loss)));
         conversion.notes().forEach(note -> lines.add(Map.entry("skipped", note)));
@@ -64,17 +70,24 @@ record LaunchNotes(List<String> skipped, List<Map.Entry<String, String>> lines, 
         long all = nodes.stream().mapToLong(Long::longValue).sum();
         long together = Math.max(
                 memory(processes.stream().filter(process -> process.sharesVolumes() || process.servesVolumes())),
-                processes.stream().mapToLong(process -> process.resources().memoryBytes()).max().orElse(0));
+                processes.stream()
+                        .mapToLong(process -> process.resources().memoryBytes())
+                        .max()
+                        .orElse(0));
         if (memory(processes.stream()) > all) {
             return "it does not fit into the nodes' " + Sizes.text(all);
         }
         return together > Collections.max(nodes)
                 ? "it does not fit, because one node must have " + Sizes.text(together)
-                : "it fits into the nodes' " + Sizes.text(all) + ", not counting other workloads and the overhead of VMs";
+                : "it fits into the nodes' " + Sizes.text(all)
+                        + ", not counting other workloads and the overhead of VMs";
     }
 
     private static long memory(Stream<ProcessSpec> processes) {
-        return processes.mapToLong(process -> process.resources().memoryBytes() * process.scaling().min()).sum();
+        return processes
+                .mapToLong(process ->
+                        process.resources().memoryBytes() * process.scaling().min())
+                .sum();
     }
 
     /** Empty for a user who may not list the nodes. */

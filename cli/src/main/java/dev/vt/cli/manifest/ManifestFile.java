@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stack present if the file refers to a Compose file, whose conversion the text then includes
  */
-public record ManifestFile(Path path, String text, Manifest manifest, List<Finding> warnings, Optional<ComposeStack> stack) {
+public record ManifestFile(
+        Path path, String text, Manifest manifest, List<Finding> warnings, Optional<ComposeStack> stack) {
     public ManifestFile {
         warnings = List.copyOf(warnings);
     }
@@ -41,7 +42,8 @@ public record ManifestFile(Path path, String text, Manifest manifest, List<Findi
         return read(session, given, ComposeStack.Remote.NONE);
     }
 
-    public static ManifestFile read(Session session, @Nullable String given, ComposeStack.Remote remote) throws IOException {
+    public static ManifestFile read(Session session, @Nullable String given, ComposeStack.Remote remote)
+            throws IOException {
         Path path = locate(session, given);
         return of(session, path, InputFiles.bytes(path, InputFiles.MAX_BYTES), remote);
     }
@@ -54,20 +56,23 @@ public record ManifestFile(Path path, String text, Manifest manifest, List<Findi
         return switch (Manifests.read(bytes)) {
             case ManifestResult.Valid(Manifest manifest, List<Finding> warnings) -> {
                 warnings.forEach(warning -> session.err().println("warning: " + line(path, warning)));
-                yield new ManifestFile(path, new String(bytes, StandardCharsets.UTF_8), manifest, warnings, Optional.empty());
+                yield new ManifestFile(
+                        path, new String(bytes, StandardCharsets.UTF_8), manifest, warnings, Optional.empty());
             }
             case ManifestResult.Invalid(List<Finding> errors, List<Finding> warnings) -> throw invalid(path, errors);
         };
     }
 
-    private static ManifestFile ofCompose(Session session, Path path, ManifestOverlay overlay, ComposeStack.Remote remote)
-            throws IOException {
+    private static ManifestFile ofCompose(
+            Session session, Path path, ManifestOverlay overlay, ComposeStack.Remote remote) throws IOException {
         requireNoErrors(path, overlay.errors());
         ComposeStack stack = new ComposeStack(path, overlay, remote);
         ManifestOverlay.Merged merged = stack.merged();
         stack.notes().forEach(note -> session.err().println("note: " + Text.safe(session.hint(note))));
-        merged.ignored().forEach(name -> session.err().println(Text.safe(
-                "warning: [processes." + name + "] in " + path.getFileName() + " is ignored, because no service has that name")));
+        merged.ignored()
+                .forEach(name -> session.err()
+                        .println(Text.safe("warning: [processes." + name + "] in " + path.getFileName()
+                                + " is ignored, because no service has that name")));
         requireNoErrors(path, merged.findings());
         merged.findings().forEach(warning -> session.err().println("warning: " + line(path, warning)));
         return switch (Manifests.read(merged.text().getBytes(StandardCharsets.UTF_8))) {
@@ -78,7 +83,8 @@ public record ManifestFile(Path path, String text, Manifest manifest, List<Findi
     }
 
     private static void requireNoErrors(Path path, List<Finding> findings) {
-        List<Finding> errors = findings.stream().filter(finding -> !finding.code().isWarning()).toList();
+        List<Finding> errors =
+                findings.stream().filter(finding -> !finding.code().isWarning()).toList();
         if (!errors.isEmpty()) {
             throw invalid(path, errors);
         }

@@ -44,11 +44,15 @@ final class ManifestSetCommand extends VtCommand {
         ManifestFile file = ManifestFile.read(session, manifest);
         ManifestEdit edit = new ManifestEdit(InputFiles.text(file.path()));
         values.forEach((key, value) -> set(edit, file.manifest(), key, value));
-        ManifestFile changed = ManifestFile.of(session, file.path(), edit.text().getBytes(UTF_8), ComposeStack.Remote.NONE);
+        ManifestFile changed =
+                ManifestFile.of(session, file.path(), edit.text().getBytes(UTF_8), ComposeStack.Remote.NONE);
         Files.writeString(file.path(), edit.text());
         if (values.keySet().stream().anyMatch(key -> key.getFirst().equals("processes"))) {
             for (String env : file.manifest().environments()) {
-                if (file.manifest().effective(env).processes().equals(changed.manifest().effective(env).processes())) {
+                if (file.manifest()
+                        .effective(env)
+                        .processes()
+                        .equals(changed.manifest().effective(env).processes())) {
                     session.err().println("warning: nothing changes in " + env + "; check [environments." + env + "]");
                 }
             }
@@ -56,14 +60,18 @@ final class ManifestSetCommand extends VtCommand {
         if (globals.isJson()) {
             session.print("vt.manifest_text/v1", "text", edit.text());
         } else {
-            session.out().println("OK    changed " + file.path().getFileName() + "; it takes effect at the next deploy");
+            session.out()
+                    .println("OK    changed " + file.path().getFileName() + "; it takes effect at the next deploy");
         }
         return 0;
     }
 
     private void set(ManifestEdit edit, Manifest current, List<String> key, Object value) {
-        if (key.size() > 1 && key.getFirst().equals("processes") && !current.processNames().contains(key.get(1))) {
-            throw usage("the manifest has no process " + key.get(1) + "; use one of " + Names.some(current.processNames()));
+        if (key.size() > 1
+                && key.getFirst().equals("processes")
+                && !current.processNames().contains(key.get(1))) {
+            throw usage(
+                    "the manifest has no process " + key.get(1) + "; use one of " + Names.some(current.processNames()));
         }
         try {
             edit.set(key, value);

@@ -145,7 +145,8 @@ public final class ReleaseSource {
                     session,
                     manifest,
                     new ComposeStack.Remote(
-                            ref -> Optional.of(ImageLookup.inspect(session.api(), session.target().appPath(), ref)),
+                            ref -> Optional.of(ImageLookup.inspect(
+                                    session.api(), session.target().appPath(), ref)),
                             () -> hasEnv ? SecretChanges.storedNames(session) : List.of(),
                             image));
         }
@@ -198,14 +199,16 @@ public final class ReleaseSource {
     }
 
     /** @param repository where the images of processes are pushed; null for a plan */
-    private Map<String, Object> manifestBody(Session session, String imageRef, @Nullable String repository) throws IOException {
+    private Map<String, Object> manifestBody(Session session, String imageRef, @Nullable String repository)
+            throws IOException {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("image_ref", imageRef);
         ManifestFile read = file(session);
         body.put("manifest", read == null ? "" : read.text());
         if (read != null && !LocalSources.of(read.manifest()).isEmpty()) {
             ProcessImages images = repository == null
-                    ? new ProcessImages(session, context(session), session.target().app().str("name"), null)
+                    ? new ProcessImages(
+                            session, context(session), session.target().app().str("name"), null)
                     : new ProcessImages(session, context(session), repository, build);
             body.put("manifest", images.resolve(read.manifest(), imageRef).text());
         }

@@ -27,8 +27,10 @@ final class FailureLogs {
                 .toList();
         for (Doc process : failed) {
             print(session, "instance_id", process.str("failure.instance_id"));
-            session.err().println("-- to inspect or repair its files: "
-                    + session.hint("vt ssh --rescue --process " + process.as(Named.class).processType()));
+            session.err()
+                    .println("-- to inspect or repair its files: "
+                            + session.hint("vt ssh --rescue --process "
+                                    + process.as(Named.class).processType()));
         }
         if (failed.isEmpty() && !releaseId.isEmpty()) {
             print(session, "release_id", releaseId);

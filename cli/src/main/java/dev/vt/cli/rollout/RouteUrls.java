@@ -25,8 +25,7 @@ public final class RouteUrls {
     }
 
     public static List<Receipt.Url> of(List<Doc> endpoints) {
-        return endpoints.stream()
-                .flatMap(RouteUrls::url).toList();
+        return endpoints.stream().flatMap(RouteUrls::url).toList();
     }
 
     /** A route without a URL is listed only if IPv4 clients cannot reach it. */
@@ -35,7 +34,8 @@ public final class RouteUrls {
             return Stream.of(new Receipt.Url(endpoint.str("url"), note(endpoint)));
         }
         return endpoint.str("reason_code").equals("ipv4_not_enabled")
-                ? Stream.of(new Receipt.Url(endpoint.str("hostname") + ":" + endpoint.str("listen_port"), endpoint.str("detail")))
+                ? Stream.of(new Receipt.Url(
+                        endpoint.str("hostname") + ":" + endpoint.str("listen_port"), endpoint.str("detail")))
                 : Stream.empty();
     }
 

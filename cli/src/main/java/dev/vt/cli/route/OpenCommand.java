@@ -31,7 +31,7 @@ final class OpenCommand extends VtCommand {
     @Override
     protected int run(Session session) {
         Doc endpoint = session.api().list(session.target().envPath() + "/endpoints", "reading endpoints").stream()
-.filter(item -> PREFERRED_KINDS.contains(item.str("kind")))
+                .filter(item -> PREFERRED_KINDS.contains(item.str("kind")))
                 .min(Comparator.comparingInt((Doc item) -> PREFERRED_KINDS.indexOf(item.str("kind")))
                         .thenComparing(item -> Hostname.isWildcard(item.str("hostname")))
                         .thenComparingInt(item -> item.str("path_prefix").length()))

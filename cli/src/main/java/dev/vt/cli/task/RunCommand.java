@@ -127,7 +127,10 @@ final class RunCommand extends VtCommand {
         }
         TaskOutput output = new TaskOutput(session, id, session.out(), globals.isJson());
         output.notice("task " + id);
-response.at("receipt.changes").items().stream().map(change -> change.str("summary")).filter(summary -> summary.startsWith("created, but ")).forEach(summary -> output.notice("warning: the task was " + summary));
+        response.at("receipt.changes").items().stream()
+                .map(change -> change.str("summary"))
+                .filter(summary -> summary.startsWith("created, but "))
+                .forEach(summary -> output.notice("warning: the task was " + summary));
         Optional<TaskOutput.Result> result = output.copy(true, Instant.MAX);
         if (result.isPresent()) {
             return exitCode(session, output, result.get());
@@ -147,7 +150,8 @@ response.at("receipt.changes").items().stream().map(change -> change.str("summar
             if (!session.shell().interrupts().raised()) {
                 throw e;
             }
-            return session.apiIgnoringInterrupts().mutate("POST", path, body, session.idempotencyKey(), "starting a task");
+            return session.apiIgnoringInterrupts()
+                    .mutate("POST", path, body, session.idempotencyKey(), "starting a task");
         }
     }
 

@@ -88,6 +88,7 @@ class FileStreamTest {
         for (TarEntry entry = tar.next(); entry != null; entry = tar.next()) {
             entries.add(entry.name() + " " + entry.uid() + ":" + entry.gid());
         }
-        assertThat(entries).containsExactly(". 33:34", "./link 33:34", "./sub 33:34", "./sub/empty 33:34", "./sub/run 33:34");
+        assertThat(entries)
+                .containsExactly(". 33:34", "./link 33:34", "./sub 33:34", "./sub/empty 33:34", "./sub/run 33:34");
     }
 }

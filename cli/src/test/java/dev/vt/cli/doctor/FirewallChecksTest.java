@@ -50,9 +50,11 @@ class FirewallChecksTest {
                 tcp LISTEN 0 128 0.0.0.0:22 0.0.0.0:* cgroup:/system.slice/ssh.service
                 """;
 
-        assertThat(FirewallChecks.all(argv -> argv.contains("ufw") ? status : argv.contains("ss") ? sockets : "{}", true))
+        assertThat(FirewallChecks.all(
+                        argv -> argv.contains("ufw") ? status : argv.contains("ss") ? sockets : "{}", true))
                 .extracting(Check::fix)
-                .containsExactly("ufw allow 8441/tcp && ufw allow 7410/tcp && ufw allow 51820/udp && ufw allow 5353/udp");
+                .containsExactly(
+                        "ufw allow 8441/tcp && ufw allow 7410/tcp && ufw allow 51820/udp && ufw allow 5353/udp");
     }
 
     @Test

@@ -25,12 +25,19 @@ class ProjectLayerTest {
     Path directory;
 
     private ProjectLayer layer() throws IOException {
-        return new ProjectLayer(directory, new LocalSources(
-                "web", null, List.of(new ProjectCopy("site", "/www")), List.of("/www"), List.of("/.vt-copy/www/.env")));
+        return new ProjectLayer(
+                directory,
+                new LocalSources(
+                        "web",
+                        null,
+                        List.of(new ProjectCopy("site", "/www")),
+                        List.of("/www"),
+                        List.of("/.vt-copy/www/.env")));
     }
 
     private Path write(String name, String text) throws IOException {
-        return Files.writeString(Files.createDirectories(directory.resolve("site")).resolve(name), text);
+        return Files.writeString(
+                Files.createDirectories(directory.resolve("site")).resolve(name), text);
     }
 
     @Test
@@ -38,13 +45,18 @@ class ProjectLayerTest {
         write("index.html", "mine");
         write(".env", "canary");
         Path layout = directory.resolve("layout");
-        new LayoutWriter().directory("/www", 0755).write(
-                layout, ImageConfig.ofOci(Json.object().put("os", "linux").put("architecture", "amd64")));
+        new LayoutWriter()
+                .directory("/www", 0755)
+                .write(
+                        layout,
+                        ImageConfig.ofOci(Json.object().put("os", "linux").put("architecture", "amd64")));
 
         layer().appendTo(layout);
 
         ImageLayout image = ImageLayout.open(layout);
-        List<Descriptor> layers = ImageManifest.parse(image.image().mediaType(), image.read(image.image()), ImageLimits.DEFAULT).layers();
+        List<Descriptor> layers = ImageManifest.parse(
+                        image.image().mediaType(), image.read(image.image()), ImageLimits.DEFAULT)
+                .layers();
         assertThat(layers).hasSize(2);
         assertThat(Files.readString(image.verifiedBlob(layers.getLast())))
                 .contains(".vt-copy/www/index.html", "mine", ".vt-copy/www/.vt-top", "\0www/.wh..wh..opq")

@@ -13,10 +13,13 @@ class LaunchNotesTest {
     @ParameterizedTest
     @CsvSource({"2,2,it fits", "1,3,it does not fit into the nodes' 3Gi", "8,1,one node must have 2Gi", "0,0,unknown"})
     void theMemoryOfAllReplicasIsComparedWithTheNodes(int nodes, long gibibytes, String expected) {
-        ManifestResult.Valid read = (ManifestResult.Valid) Manifests.read(
-                "schema_version = 'v1'\n[processes.web]\nresources.memory = '2Gi'\nscaling.min = 2".getBytes(StandardCharsets.UTF_8));
+        ManifestResult.Valid read = (ManifestResult.Valid)
+                Manifests.read("schema_version = 'v1'\n[processes.web]\nresources.memory = '2Gi'\nscaling.min = 2"
+                        .getBytes(StandardCharsets.UTF_8));
 
-        assertThat(LaunchNotes.fit(read.manifest().effective("prod").processes().values(), Collections.nCopies(nodes, gibibytes << 30)))
+        assertThat(LaunchNotes.fit(
+                        read.manifest().effective("prod").processes().values(),
+                        Collections.nCopies(nodes, gibibytes << 30)))
                 .contains(expected);
     }
 }

@@ -43,7 +43,8 @@ final class ComposeConverter {
 
     private @Nullable ComposeDatabase database;
 
-    private ComposeConverter(Path source, String file, SourceFile.Options options, PrivateFiles files) throws IOException {
+    private ComposeConverter(Path source, String file, SourceFile.Options options, PrivateFiles files)
+            throws IOException {
         this.options = options;
         this.file = file;
         this.out = new Conversion();
@@ -53,7 +54,8 @@ final class ComposeConverter {
         this.environment = new ComposeEnvironment(project, root.table("secrets"), out);
     }
 
-    static Conversion convert(Path source, String file, SourceFile.Options options, PrivateFiles files) throws IOException {
+    static Conversion convert(Path source, String file, SourceFile.Options options, PrivateFiles files)
+            throws IOException {
         return new ComposeConverter(source, file, options, files).convert();
     }
 
@@ -102,7 +104,9 @@ final class ComposeConverter {
                 out));
         StringBuilder text = new StringBuilder(environment.text()).append('\n').append(files.text());
         processes.forEach((name, process) -> {
-            text.append(process.settings.render("")).append(process.health.render("")).append(process.substituted.values());
+            text.append(process.settings.render(""))
+                    .append(process.health.render(""))
+                    .append(process.substituted.values());
             if (database != null) {
                 database.reportOtherUses(services.path(name), process);
             }
@@ -287,9 +291,11 @@ final class ComposeConverter {
                 .set("memory", memory)
                 .set("cpu", limit(service, "cpus", Values::cores, "from 0.05 to 64"))
                 .set("cpu", limit(limits, "cpus", Values::cores, "from 0.05 to 64"));
-        Optional<Integer> grace = service.strict("stop_grace_period", Values.seconds("s", 0, Integer.MAX_VALUE), "a duration such as 1m30s");
+        Optional<Integer> grace = service.strict(
+                "stop_grace_period", Values.seconds("s", 0, Integer.MAX_VALUE), "a duration such as 1m30s");
         if (grace.orElse(0) > MAX_GRACE_SECONDS) {
-            out.skip(service.path("stop_grace_period"), "the process is killed after " + MAX_GRACE_SECONDS + " seconds");
+            out.skip(
+                    service.path("stop_grace_period"), "the process is killed after " + MAX_GRACE_SECONDS + " seconds");
         }
         process.stop
                 .set("signal", service.scalar("stop_signal", Values::signal))
@@ -302,7 +308,8 @@ final class ComposeConverter {
     }
 
     /** A limit of 0 is no limit. */
-    private static <T> Optional<T> limit(Section table, String key, Function<String, Optional<T>> convert, String expected) {
+    private static <T> Optional<T> limit(
+            Section table, String key, Function<String, Optional<T>> convert, String expected) {
         if (String.valueOf(table.peek(key)).matches("0(\\.0*)?|-1")) {
             table.use(key);
             return Optional.empty();
@@ -313,8 +320,12 @@ final class ComposeConverter {
     private List<String> dependencies(Section service) {
         Section dependencies = service.table("depends_on");
         for (String name : dependencies.keys()) {
-            Optional<String> _ = dependencies.table(name).matching("condition", "service_(started|healthy|completed_successfully)",
-                    "service_started, service_healthy or service_completed_successfully");
+            Optional<String> _ = dependencies
+                    .table(name)
+                    .matching(
+                            "condition",
+                            "service_(started|healthy|completed_successfully)",
+                            "service_started, service_healthy or service_completed_successfully");
         }
         dependencies.useAll();
         return dependencies.keys().stream()
@@ -340,17 +351,26 @@ final class ComposeConverter {
 
     private void restart(String name, Section service, ProcessDraft process) {
         Section swarm = service.table("deploy").table("restart_policy");
-        String plain = service.matching("restart", "|no|false|always|unless-stopped|on-failure(:\\d+)?", "no, always, unless-stopped or on-failure[:N]")
+        String plain = service.matching(
+                        "restart",
+                        "|no|false|always|unless-stopped|on-failure(:\\d+)?",
+                        "no, always, unless-stopped or on-failure[:N]")
                 .orElse("");
         String policy = swarm.matching("condition", "none|any|on-failure", "none, any or on-failure")
-                .map(condition -> condition.equals("any") ? "always" : condition + ":" + swarm.text("max_attempts").orElse(""))
+                .map(condition -> condition.equals("any")
+                        ? "always"
+                        : condition + ":" + swarm.text("max_attempts").orElse(""))
                 .orElse(plain);
         if (runsOnce(name)) {
             process.restart.set("policy", "never");
         } else if (policy.startsWith("on-failure")) {
             process.restart
                     .set("policy", "on-failure")
-                    .set("max_retries", Values.integer(1, 100).apply(policy.replaceFirst("on-failure:?", "")).orElse(100));
+                    .set(
+                            "max_retries",
+                            Values.integer(1, 100)
+                                    .apply(policy.replaceFirst("on-failure:?", ""))
+                                    .orElse(100));
         } else if (policy.equals("always") || policy.equals("unless-stopped")) {
             process.restart.set("policy", "always");
         } else if (!policy.isEmpty() && !condition(processes.keySet(), name, "")) {
@@ -365,7 +385,10 @@ final class ComposeConverter {
         ComposePorts.web(service).ifPresent(web -> process.ports.add(web.port()));
         for (Object entry : service.items("ports")) {
             if (ComposePorts.parse(service.path("ports"), entry).isEmpty()) {
-                out.lose(service.path("ports") + ":" + entry, "it is not published, because it has an unset variable or more than " + ComposePorts.MAX_RANGE + " ports");
+                out.lose(
+                        service.path("ports") + ":" + entry,
+                        "it is not published, because it has an unset variable or more than " + ComposePorts.MAX_RANGE
+                                + " ports");
             }
         }
         Stream.of("ports", "expose")
@@ -388,8 +411,11 @@ final class ComposeConverter {
                 ComposePorts.likelyHttp(image.ports()).ifPresent(port -> process.ports.addFirst(port));
             }
             process.ports.addAll(image.ports());
-        } else if (!ownCommand && service.peek("expose") == null && !ComposePorts.isBacking(service)
-                && !process.ports.isEmpty() && process.ports.stream().allMatch(ComposePorts::isOptional)) {
+        } else if (!ownCommand
+                && service.peek("expose") == null
+                && !ComposePorts.isBacking(service)
+                && !process.ports.isEmpty()
+                && process.ports.stream().allMatch(ComposePorts::isOptional)) {
             ComposePorts.likelyHttp(image.ports()).ifPresent(process.ports::addFirst);
         }
     }

@@ -52,8 +52,7 @@ final class ComposeEnvironment {
             out.lostRestrictions.add(service.path("env_file"));
             out.lose(
                     service.path("env_file"),
-                    project.shown(path)
-                            + " does not exist, so its variables are missing; create it");
+                    project.shown(path) + " does not exist, so its variables are missing; create it");
         });
         changes.urls().forEach(fromFiles::remove);
         fromFiles.replaceAll(changes.values()::getOrDefault);
@@ -67,7 +66,8 @@ final class ComposeEnvironment {
         });
         Stream.concat(fromFiles.keySet().stream(), table.keys().stream())
                 .filter(name -> name.matches("(?i).*TRUST.*PROX.*"))
-                .forEach(name -> out.skip(name, "proxies do not connect from Docker's address ranges; check the value"));
+                .forEach(
+                        name -> out.skip(name, "proxies do not connect from Docker's address ranges; check the value"));
         List<String> optional = new ArrayList<>();
         for (String name : table.keys()) {
             if (changes.urls().contains(name)) {
@@ -86,7 +86,9 @@ final class ComposeEnvironment {
                 variable(
                         table.path(name), process, name, Interpolation.resolve("${" + name + "}", project.variables()));
             } else if (Credentials.mayGuardAccess(name)) {
-                out.lose(table.path(name), "it may guard access, and is unset, because .env lacks it and the shell is not read");
+                out.lose(
+                        table.path(name),
+                        "it may guard access, and is unset, because .env lacks it and the shell is not read");
             } else {
                 optional.add(name);
             }

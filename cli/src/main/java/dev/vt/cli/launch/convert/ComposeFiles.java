@@ -22,8 +22,8 @@ final class ComposeFiles {
     private static final int MAX_FILES = 32;
     private static final int MAX_INLINE_BYTES = 32 << 10;
 
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i).*(?:\\.env|passw|secret|credential|\\.key|\\.pem|\\.p12|\\.pfx|\\.jks|id_rsa|id_ed25519).*");
+    private static final Pattern SECRET_NAME = Pattern.compile(
+            "(?i).*(?:\\.env|passw|secret|credential|\\.key|\\.pem|\\.p12|\\.pfx|\\.jks|id_rsa|id_ed25519).*");
 
     /** The patterns for credentials match most source code, so in a directory they apply only to files that may be configuration. */
     private static final Pattern CODE = Pattern.compile(
@@ -63,8 +63,10 @@ final class ComposeFiles {
      */
     void copy(ComposeMount mount, boolean persists, boolean isFile, List<ComposeMount> stored) throws IOException {
         Path root = project.path(mount.source());
-        boolean state = persists && (!isFile || DATA_FILE.matcher(mount.target()).matches());
-        if (!mount.source().startsWith(".") || !(contains(project.path("."), root) || contains(manifestDirectory, root))) {
+        boolean state =
+                persists && (!isFile || DATA_FILE.matcher(mount.target()).matches());
+        if (!mount.source().startsWith(".")
+                || !(contains(project.path("."), root) || contains(manifestDirectory, root))) {
             if (state) {
                 dataLeft(mount);
                 ComposeRestrictions.mountLost(mount.service(), mount.target(), out);
@@ -80,7 +82,8 @@ final class ComposeFiles {
             return;
         }
         if (stored.stream()
-                .filter(other -> other.process().equals(mount.process()) && ComposeMount.within(mount.target(), other.target()))
+                .filter(other ->
+                        other.process().equals(mount.process()) && ComposeMount.within(mount.target(), other.target()))
                 .max(Comparator.comparing(ComposeMount::target))
                 .filter(ComposeMount::readOnly)
                 .isPresent()) {
@@ -89,7 +92,9 @@ final class ComposeFiles {
         }
         List<Path> files;
         try {
-            files = ProjectTree.list(root).stream().filter(file -> Files.isRegularFile(file)).toList();
+            files = ProjectTree.list(root).stream()
+                    .filter(file -> Files.isRegularFile(file))
+                    .toList();
         } catch (AccessDeniedException ownedByContainer) {
             if (state) {
                 dataLeft(mount);
@@ -98,12 +103,17 @@ final class ComposeFiles {
             }
             return;
         }
-        List<Path> content = files.stream().filter(file -> file.toFile().length() > 0 && !name(file).equals(".gitignore")).toList();
+        List<Path> content = files.stream()
+                .filter(file -> file.toFile().length() > 0 && !name(file).equals(".gitignore"))
+                .toList();
         if (persists && content.isEmpty()) {
             return;
         }
-        if (persists && ((!isFile && DATA_DIRECTORY.matcher(mount.target()).matches())
-                || content.stream().anyMatch(file -> DATA_FILE.matcher(name(file)).matches() || !Files.isReadable(file)))) {
+        if (persists
+                && ((!isFile && DATA_DIRECTORY.matcher(mount.target()).matches())
+                        || content.stream()
+                                .anyMatch(
+                                        file -> DATA_FILE.matcher(name(file)).matches() || !Files.isReadable(file)))) {
             dataLeft(mount);
             return;
         }
@@ -111,14 +121,19 @@ final class ComposeFiles {
     }
 
     private static boolean contains(Path directory, Path file) throws IOException {
-        return file.startsWith(directory) && (!Files.exists(file) || file.toRealPath().startsWith(directory.toRealPath()));
+        return file.startsWith(directory)
+                && (!Files.exists(file) || file.toRealPath().startsWith(directory.toRealPath()));
     }
 
     private void dataLeft(ComposeMount mount) {
-        out.lose(mount.id(), "its existing data is not copied, so " + mount.target() + " starts empty; to fill it, see vt volumes upload --help");
+        out.lose(
+                mount.id(),
+                "its existing data is not copied, so " + mount.target()
+                        + " starts empty; to fill it, see vt volumes upload --help");
     }
 
-    private void deliver(ComposeMount mount, Path root, List<Path> files, boolean persists, List<ComposeMount> stored) throws IOException {
+    private void deliver(ComposeMount mount, Path root, List<Path> files, boolean persists, List<ComposeMount> stored)
+            throws IOException {
         boolean single = !Files.isDirectory(root);
         long size = files.stream().mapToLong(file -> file.toFile().length()).sum();
         // Unlike a copy, files do not hide what the image has in a directory.
@@ -129,33 +144,48 @@ final class ComposeFiles {
         boolean complete = inline;
         for (Path file : files) {
             String path = single ? mount.target() : mount.target() + "/" + root.relativize(file);
-            if (!single && (Files.isSymbolicLink(file) || CODE.matcher(name(file)).matches())) {
+            if (!single
+                    && (Files.isSymbolicLink(file) || CODE.matcher(name(file)).matches())) {
                 complete = false;
                 continue;
             }
             Optional<String> original = read(file);
             boolean hasRoom = mount.process().files.size() < MAX_FILES;
-            Optional<String> text = original.map(found -> hasRoom ? DOCKER_RESOLVER.matcher(found).replaceAll(GuestGateway.IPV4) : found);
+            Optional<String> text = original.map(
+                    found -> hasRoom ? DOCKER_RESOLVER.matcher(found).replaceAll(GuestGateway.IPV4) : found);
             if (!text.equals(original)) {
                 out.harmless(mount.id(), "the node's resolver replaces that of Docker in " + name(file));
             }
             text.ifPresent(found -> texts.append(found).append('\n'));
-            boolean secret = SECRET_NAME.matcher(name(file)).matches() || text.filter(ComposeFiles::hasCredential).isPresent();
+            boolean secret = SECRET_NAME.matcher(name(file)).matches()
+                    || text.filter(ComposeFiles::hasCredential).isPresent();
             if (text.isPresent() && (inline || secret || !text.equals(original)) && hasRoom) {
-                boolean inVolume = !inline && stored.stream()
-                        .anyMatch(other -> other.process().equals(mount.process()) && ComposeMount.within(path, other.target()));
-                write(mount, (inVolume ? ProjectCopy.STAGING : "") + path, secret ? hide(mount, name(file), text.get()) : text.get(), Files.isExecutable(file));
+                boolean inVolume = !inline
+                        && stored.stream()
+                                .anyMatch(other -> other.process().equals(mount.process())
+                                        && ComposeMount.within(path, other.target()));
+                write(
+                        mount,
+                        (inVolume ? ProjectCopy.STAGING : "") + path,
+                        secret ? hide(mount, name(file), text.get()) : text.get(),
+                        Files.isExecutable(file));
             } else {
                 complete = false;
                 if (secret) {
-                    out.lose(mount.id() + ":credentials", "files that may contain credentials are too large, too many or binary for secrets, so they are stored in an image in the org's registry");
+                    out.lose(
+                            mount.id() + ":credentials",
+                            "files that may contain credentials are too large, too many or binary for secrets, so they are stored in an image in the org's registry");
                 }
             }
         }
         inlineBytes += inline ? size : 0;
         if (!complete) {
             String source = manifestDirectory.relativize(root).toString();
-            mount.process().copies.add(new TomlTable().set("source", source.isEmpty() ? "." : source).set("path", mount.target()));
+            mount.process()
+                    .copies
+                    .add(new TomlTable()
+                            .set("source", source.isEmpty() ? "." : source)
+                            .set("path", mount.target()));
         }
     }
 
@@ -164,17 +194,24 @@ final class ComposeFiles {
         Substitutions secrets = new Substitutions(out, mount.process(), project.variables());
         String text = secrets.text(mount.service().path("configs"), content);
         texts.append(text).append('\n');
-        write(mount, mount.target(), hasCredential(text)
-                ? SecretReferences.replace(text, SecretReferences::to, part -> hide(mount, mount.source(), part))
-                : text, executable);
+        write(
+                mount,
+                mount.target(),
+                hasCredential(text)
+                        ? SecretReferences.replace(
+                                text, SecretReferences::to, part -> hide(mount, mount.source(), part))
+                        : text,
+                executable);
     }
 
     private static void write(ComposeMount mount, String path, String content, boolean executable) {
         mount.process().files.removeIf(file -> path.equals(file.get("path")));
-        mount.process().files.add(new TomlTable()
-                .set("path", path)
-                .set("executable", Optional.of(true).filter(_ -> executable))
-                .set("content", content));
+        mount.process()
+                .files
+                .add(new TomlTable()
+                        .set("path", path)
+                        .set("executable", Optional.of(true).filter(_ -> executable))
+                        .set("content", content));
     }
 
     private String hide(ComposeMount mount, String name, String text) {
@@ -184,7 +221,9 @@ final class ComposeFiles {
     }
 
     private static boolean hasCredential(String text) {
-        return Credentials.inFile(text) || text.contains("PRIVATE KEY-----") || SecretPatterns.find(text).isPresent();
+        return Credentials.inFile(text)
+                || text.contains("PRIVATE KEY-----")
+                || SecretPatterns.find(text).isPresent();
     }
 
     private static String name(Path file) {

@@ -80,7 +80,8 @@ final class ComposeHealth {
         }
         // The dependents of the process make no progress either while it starts.
         long progress = Math.min(startup + DEFAULT_STARTUP_SECONDS, CommandCheck.MAX_SECONDS);
-        if (progress > (out.deploy.get("progress_timeout_seconds") instanceof Long set ? set : DEFAULT_PROGRESS_SECONDS)) {
+        if (progress
+                > (out.deploy.get("progress_timeout_seconds") instanceof Long set ? set : DEFAULT_PROGRESS_SECONDS)) {
             out.deploy.set("progress_timeout_seconds", progress);
         }
     }

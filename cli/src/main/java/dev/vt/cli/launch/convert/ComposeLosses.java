@@ -35,7 +35,10 @@ final class ComposeLosses {
             } else if (notable(key) instanceof String reason) {
                 out.skip(path, reason);
             } else {
-                out.lose(path, withheld.map(value -> "it has no effect, because " + value.reason()).orElse(loss(key)));
+                out.lose(
+                        path,
+                        withheld.map(value -> "it has no effect, because " + value.reason())
+                                .orElse(loss(key)));
             }
         });
     }
@@ -44,10 +47,18 @@ final class ComposeLosses {
         return switch (key) {
             case "cap_add", "cap_drop", "security_opt", "userns_mode", "cgroup", "cgroup_parent", "pids_limit" ->
                 "the process runs in its own VM, with the privileges of its user";
-            case "ulimits", "shm_size", "mem_reservation", "memswap_limit", "mem_swappiness", "cpu_shares", "cpuset",
-                    "oom_score_adj", "oom_kill_disable", "deploy.resources.limits.pids",
-                    "deploy.resources.reservations.memory", "deploy.resources.reservations.cpus" ->
-                "the process gets the defaults of its VM";
+            case "ulimits",
+                    "shm_size",
+                    "mem_reservation",
+                    "memswap_limit",
+                    "mem_swappiness",
+                    "cpu_shares",
+                    "cpuset",
+                    "oom_score_adj",
+                    "oom_kill_disable",
+                    "deploy.resources.limits.pids",
+                    "deploy.resources.reservations.memory",
+                    "deploy.resources.reservations.cpus" -> "the process gets the defaults of its VM";
             case "tmpfs" -> "these paths are on the scratch disk, not in memory";
             case "labels", "annotations", "deploy.labels", "build.labels" -> "only the routers of Traefik are read";
             case "logging", "attach" -> "the output goes to vt logs";
@@ -55,9 +66,16 @@ final class ComposeLosses {
             case "platform", "build.platforms" -> "the image must exist for the architecture of a node";
             case "pull_policy" -> "each deploy resolves the tag again";
             case "develop" -> "a change of the code needs vt deploy";
-            case "deploy.mode", "deploy.placement", "deploy.update_config", "deploy.rollback_config",
-                    "deploy.restart_policy.delay", "deploy.restart_policy.window", "build.cache_from", "build.cache_to",
-                    "build.tags", "domainname" -> "the defaults of vt apply";
+            case "deploy.mode",
+                    "deploy.placement",
+                    "deploy.update_config",
+                    "deploy.rollback_config",
+                    "deploy.restart_policy.delay",
+                    "deploy.restart_policy.window",
+                    "build.cache_from",
+                    "build.cache_to",
+                    "build.tags",
+                    "domainname" -> "the defaults of vt apply";
             default -> null;
         };
     }

@@ -13,8 +13,22 @@ import java.util.Set;
  */
 record ComposeMount(Section service, ProcessDraft process, String source, String target, boolean readOnly) {
     private static final Set<String> OPTIONS = Set.of(
-            "", "ro", "rw", "z", "Z", "U", "nocopy", "cached", "delegated", "consistent", "shared", "slave", "private",
-            "rshared", "rslave", "rprivate");
+            "",
+            "ro",
+            "rw",
+            "z",
+            "Z",
+            "U",
+            "nocopy",
+            "cached",
+            "delegated",
+            "consistent",
+            "shared",
+            "slave",
+            "private",
+            "rshared",
+            "rslave",
+            "rprivate");
 
     /** @param owner the process that an anonymous volume belongs to */
     static ComposeMount parse(Section service, ProcessDraft owner, Object entry) {
@@ -25,15 +39,22 @@ record ComposeMount(Section service, ProcessDraft process, String source, String
             }
             if ("bind".equals(map.get("type")) && !isPath(source)) {
                 source = "./" + source;
-            } else if (map.get("volume") instanceof Map<?, ?> options && options.get("subpath") instanceof String below) {
+            } else if (map.get("volume") instanceof Map<?, ?> options
+                    && options.get("subpath") instanceof String below) {
                 source += "/" + below;
             }
-            return of(service, owner, source, String.valueOf(map.get("target")), "true".equals(String.valueOf(map.get("read_only"))));
+            return of(
+                    service,
+                    owner,
+                    source,
+                    String.valueOf(map.get("target")),
+                    "true".equals(String.valueOf(map.get("read_only"))));
         }
         List<String> parts = List.of(entry.toString().split(":", -1));
         List<String> options = parts.size() > 2 ? List.of(parts.get(2).split(",", -1)) : List.of();
         if (parts.size() > 3 || !OPTIONS.containsAll(options)) {
-            throw SourceFile.invalid(service.path("volumes") + ": " + entry + " must have the form [SOURCE:]TARGET[:ro|rw]");
+            throw SourceFile.invalid(
+                    service.path("volumes") + ": " + entry + " must have the form [SOURCE:]TARGET[:ro|rw]");
         }
         return parts.size() == 1
                 ? of(service, owner, "", parts.getFirst(), false)
@@ -43,7 +64,9 @@ record ComposeMount(Section service, ProcessDraft process, String source, String
     static ComposeMount of(Section service, ProcessDraft process, String source, String target, boolean readOnly) {
         // A mount path must not lead through a link, which /var/run is in nearly all images.
         String path = normal(target).replaceFirst("^/var/run(?=/|$)", "/run");
-        String from = source.startsWith(".") ? ("./" + normal(source)).replaceFirst("^\\./(?=\\.\\.(/|$))|/$", "") : normal(source);
+        String from = source.startsWith(".")
+                ? ("./" + normal(source)).replaceFirst("^\\./(?=\\.\\.(/|$))|/$", "")
+                : normal(source);
         return new ComposeMount(service, process, source.isEmpty() ? process.name + ":" + path : from, path, readOnly);
     }
 

@@ -49,7 +49,9 @@ final class ComposeNames {
         });
         for (String address : List.of("127.0.0.11", "host.docker.internal")) {
             if (!mentioned(Pattern.quote(address)).isEmpty()) {
-                out.lose("services:" + address, "a variable, command or file uses this address, which exists only in Docker");
+                out.lose(
+                        "services:" + address,
+                        "a variable, command or file uses this address, which exists only in Docker");
             }
         }
         reportIsolation();
@@ -67,14 +69,15 @@ final class ComposeNames {
         for (String network : networks(name)) {
             Section membership = service.table("networks").table(network);
             names.addAll(membership.texts("aliases"));
-            Stream.of("ipv4_address", "ipv6_address").forEach(key -> membership.text(key).ifPresent(address -> {
-                String reason = "the process does not have this address; use its name";
-                if (mentioned(Pattern.quote(address)).isEmpty()) {
-                    out.skip(membership.path(key), reason);
-                } else {
-                    out.lose(membership.path(key), reason);
-                }
-            }));
+            Stream.of("ipv4_address", "ipv6_address")
+                    .forEach(key -> membership.text(key).ifPresent(address -> {
+                        String reason = "the process does not have this address; use its name";
+                        if (mentioned(Pattern.quote(address)).isEmpty()) {
+                            out.skip(membership.path(key), reason);
+                        } else {
+                            out.lose(membership.path(key), reason);
+                        }
+                    }));
             names.addAll(mentioned(Pattern.quote(name) + "\\.[\\w-]+_" + Pattern.quote(network)));
         }
         processes.keySet().stream()
@@ -109,19 +112,26 @@ final class ComposeNames {
 
     private void reportIsolation() {
         Set<String> names = processes.keySet();
-        if (names.stream().anyMatch(a -> names.stream().anyMatch(b -> Collections.disjoint(networks(a), networks(b))))) {
-            out.lose("networks", "services on separate networks can reach each other, because an environment has one network");
+        if (names.stream()
+                .anyMatch(a -> names.stream().anyMatch(b -> Collections.disjoint(networks(a), networks(b))))) {
+            out.lose(
+                    "networks",
+                    "services on separate networks can reach each other, because an environment has one network");
         }
         List<String> confined = names.stream()
                 .filter(name -> networks(name).stream().allMatch(network -> flag(network, "internal")))
                 .toList();
         if (!confined.isEmpty()) {
-            out.lose("networks:internal", String.join(", ", confined) + " can connect to the internet, because egress rules apply to a whole environment");
+            out.lose(
+                    "networks:internal",
+                    String.join(", ", confined)
+                            + " can connect to the internet, because egress rules apply to a whole environment");
         }
         Section declared = root.table("networks");
         declared.keys().stream()
                 .filter(network -> flag(network, "external"))
-                .forEach(network -> out.lose(declared.path(network), "the containers of other projects on this network are unreachable"));
+                .forEach(network -> out.lose(
+                        declared.path(network), "the containers of other projects on this network are unreachable"));
         declared.useAll();
     }
 }

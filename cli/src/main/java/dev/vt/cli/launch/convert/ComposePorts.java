@@ -26,8 +26,7 @@ final class ComposePorts {
             "(?:.*/)?(?:postgres|postgis|pgvector|timescaledb|mysql|mariadb|mongo|redis|valkey|memcached|rabbitmq|kafka|zookeeper|clickhouse|logstash|elasticsearch|opensearch|meilisearch|minio|adminer|phpmyadmin|pgadmin|mailhog|mailpit|maildev)[^/]*");
 
     /** Databases and debuggers, whatever their image. */
-    private static final Set<Integer> INTERNAL =
-            Set.of(1433, 3306, 5005, 5432, 6379, 9042, 9229, 11211, 26257, 27017);
+    private static final Set<Integer> INTERNAL = Set.of(1433, 3306, 5005, 5432, 6379, 9042, 9229, 11211, 26257, 27017);
 
     private static final Pattern SHORT_FORM = Pattern.compile(
             "(?i)(?:(?:(?<address>.*):)?(?:(?<host>\\d{1,5})(?:-\\d+)?)?:)?(?<first>\\d{1,5})(?:-(?<last>\\d{1,5}))?(?:/(?<protocol>tcp|udp))?");
@@ -120,7 +119,12 @@ final class ComposePorts {
                 .filter(published -> !NOT_HTTP.contains(published.port()) && published.hostPort() != 443)
                 .toList();
         // Beside other ports of unknown kind, an unknown port is as likely to speak a protocol of its own.
-        boolean single = candidates.stream().filter(each -> !each.udp()).map(Published::port).distinct().count() == 1;
+        boolean single = candidates.stream()
+                        .filter(each -> !each.udp())
+                        .map(Published::port)
+                        .distinct()
+                        .count()
+                == 1;
         return candidates.stream()
                 .filter(published -> published.isHttp()
                         || ((single || (published.port() >= 8000 && published.port() < 10_000))

@@ -43,7 +43,10 @@ final class ComposeRoutes {
 
     /** @param processes by service, the main one first */
     ComposeRoutes(
-            Section services, SequencedMap<String, ProcessDraft> processes, SourceFile.Options options, Conversion out) {
+            Section services,
+            SequencedMap<String, ProcessDraft> processes,
+            SourceFile.Options options,
+            Conversion out) {
         this.services = services;
         this.processes = processes;
         this.options = options;
@@ -66,7 +69,8 @@ final class ComposeRoutes {
         processes.forEach((name, process) -> labels.routes(services.table(name), process)
                 .forEach(route -> add(services.table(name).path("labels"), route)));
         List<Port> open = ports.stream().filter(this::isOpen).toList();
-        if (out.routes.stream().noneMatch(route -> route.usesAppHostname() && route.prefix().isEmpty())) {
+        if (out.routes.stream()
+                .noneMatch(route -> route.usesAppHostname() && route.prefix().isEmpty())) {
             mainRoute(open);
         }
         open.stream().filter(port -> !isRouted(port)).forEach(this::furtherRoute);
@@ -133,9 +137,11 @@ final class ComposeRoutes {
         Map.Entry<String, ProcessDraft> main = processes.firstEntry();
         if (ports.stream().noneMatch(port -> port.isWeb() && !ComposePorts.isBacking(port.service))
                 && !ComposePorts.isBacking(services.table(main.getKey()))
-                && (services.table(main.getKey()).peek("expose") != null || ports.stream().noneMatch(port -> port.name.equals(main.getKey())))) {
+                && (services.table(main.getKey()).peek("expose") != null
+                        || ports.stream().noneMatch(port -> port.name.equals(main.getKey())))) {
             ComposePorts.likelyHttp(main.getValue().ports)
-                    .filter(exposed -> ports.stream().noneMatch(port -> port.id().equals(main.getKey() + ":" + exposed)))
+                    .filter(exposed ->
+                            ports.stream().noneMatch(port -> port.id().equals(main.getKey() + ":" + exposed)))
                     .ifPresent(port -> out.serveHttp(main.getValue(), port));
         }
     }
@@ -154,7 +160,9 @@ final class ComposeRoutes {
             out.harmless(id, "HTTP/3 is not routed; clients use TCP instead");
         } else if (DENIED.contains(listen) || (udp && CLUSTER_UDP.contains(listen))) {
             out.lose(id, "it has no route, because the cluster reserves this port; publish another one");
-        } else if (ports.stream().anyMatch(other -> other.published.hostPort() == listen && other.published.udp() == udp && isRouted(other))) {
+        } else if (ports.stream()
+                .anyMatch(other ->
+                        other.published.hostPort() == listen && other.published.udp() == udp && isRouted(other))) {
             out.lose(id, "it has no route, because another service publishes the same port");
         } else {
             boolean http = port.published.isPrivate() ? port.isWeb() : port.published.isHttp();
@@ -174,8 +182,8 @@ final class ComposeRoutes {
     }
 
     private void offer(Port port) {
-        String text = "only the app's processes reach port " + port.published.port() + "; for a public route, use --publish "
-                + port.id();
+        String text = "only the app's processes reach port " + port.published.port()
+                + "; for a public route, use --publish " + port.id();
         boolean web = port.isWeb() && !ComposePorts.isBacking(port.service);
         if (web && !out.offers.contains(port.id())) {
             out.offers.add(port.id());

@@ -21,8 +21,8 @@ final class ComposeVolumes {
             "/|/(?:dev|proc|sys|run|var/run|lib/modules|var/lib/docker)(?:/.*)?|/etc(?:/passwd|/group|/hosts)?|/var/log|.*\\.sock");
 
     /** Scripts and server configuration, which no program rewrites although they are seldom marked read-only. */
-    private static final Pattern NEVER_WRITTEN = Pattern.compile(
-            "/docker-entrypoint.*|.*\\.(?:sh|sql|cnf|template)|/etc/nginx/.*\\.conf|.*/Caddyfile");
+    private static final Pattern NEVER_WRITTEN =
+            Pattern.compile("/docker-entrypoint.*|.*\\.(?:sh|sql|cnf|template)|/etc/nginx/.*\\.conf|.*/Caddyfile");
 
     private static final Pattern FILE_NAME = Pattern.compile(
             "(?i).*(?:\\.(?:db|sqlite3?|json|ya?ml|toml|ini|conf|cfg|cnf|xml|env|php|py|js|sh|sql|txt|log|pem|crt|key|template|properties|htpasswd)|/Caddyfile)");
@@ -88,7 +88,10 @@ final class ComposeVolumes {
         } else if (problem.isPresent()) {
             files.missing(mount, "its target " + problem.get());
         } else if (isBuiltIn(mount)) {
-            out.skip(mount.id(), "it is not mounted, so " + mount.target() + " has what the Dockerfile puts there, and is reset at each restart");
+            out.skip(
+                    mount.id(),
+                    "it is not mounted, so " + mount.target()
+                            + " has what the Dockerfile puts there, and is reset at each restart");
         } else if (mount.isAnonymous() && mount.process().replicas > 1) {
             out.skip(mount.id(), "it is reset at each restart, because replicas cannot have a volume each");
         } else {
@@ -101,7 +104,8 @@ final class ComposeVolumes {
         return mount.service().peek("build") instanceof Map<?, ?> build
                 && (mount.target().endsWith("/node_modules")
                         || (mount.isBind()
-                                && project.path(Objects.toString(build.get("context"), ".")).startsWith(project.path(mount.source()))));
+                                && project.path(Objects.toString(build.get("context"), "."))
+                                        .startsWith(project.path(mount.source()))));
     }
 
     private void config(Section service, ProcessDraft process, Map<?, ?> use) throws IOException {
@@ -126,7 +130,8 @@ final class ComposeVolumes {
     void convert(Map<String, ProcessDraft> processes) throws IOException {
         root.table("configs").useAll();
         processes.forEach((name, process) -> inherit(root.table("services").table(name), process, processes));
-        List<ComposeMount> stored = new ArrayList<>(mounts.stream().filter(this::persists).toList());
+        List<ComposeMount> stored =
+                new ArrayList<>(mounts.stream().filter(this::persists).toList());
         for (ComposeMount mount : mounts) {
             if (!persists(mount)) {
                 showWrittenParts(mount, stored);
@@ -137,17 +142,23 @@ final class ComposeVolumes {
             if (mount.isBind() && !(persists(mount) && mount.readOnly())) {
                 files.copy(mount, persists(mount), isFile(mount), stored);
             }
-            if (mount.target().matches("/run/.*|.*/sock(et)?s?") && mounts.stream().anyMatch(other ->
-                    other.source().equals(mount.source()) && !other.process().equals(mount.process()))) {
+            if (mount.target().matches("/run/.*|.*/sock(et)?s?")
+                    && mounts.stream()
+                            .anyMatch(other -> other.source().equals(mount.source())
+                                    && !other.process().equals(mount.process()))) {
                 out.lose(mount.id(), "a Unix socket in a shared volume does not connect two processes; use TCP");
             }
         }
         if (mounts.stream().anyMatch(mount -> !mount.isBind() && !mount.isAnonymous())) {
-            out.skip("volumes", "the data of Docker's volumes is not copied; a new volume gets the image's files at its path, unless they exceed 64 MiB or 4096 entries");
+            out.skip(
+                    "volumes",
+                    "the data of Docker's volumes is not copied; a new volume gets the image's files at its path, unless they exceed 64 MiB or 4096 entries");
         }
         if (!out.sharedVolumes.isEmpty()) {
-            out.skip("volumes", "processes share " + String.join(", ", out.sharedVolumes)
-                    + "; Unix sockets, inotify and SQLite in WAL mode do not work between them");
+            out.skip(
+                    "volumes",
+                    "processes share " + String.join(", ", out.sharedVolumes)
+                            + "; Unix sockets, inotify and SQLite in WAL mode do not work between them");
         }
     }
 
@@ -155,14 +166,22 @@ final class ComposeVolumes {
         for (String entry : service.texts("volumes_from")) {
             ProcessDraft from = processes.get(entry.replaceFirst(":r[ow]$", ""));
             if (from == null) {
-                out.lose(service.path("volumes_from") + ":" + entry, "it is not a service of the app, so its volumes are missing");
+                out.lose(
+                        service.path("volumes_from") + ":" + entry,
+                        "it is not a service of the app, so its volumes are missing");
             }
             for (ComposeMount mount : List.copyOf(mounts)) {
-                Predicate<ComposeMount> own = other -> other.process().equals(process) && other.target().equals(mount.target());
+                Predicate<ComposeMount> own = other ->
+                        other.process().equals(process) && other.target().equals(mount.target());
                 if (mount.process().equals(from)) {
                     mounts.removeIf(own.and(ComposeMount::isAnonymous));
                     if (mounts.stream().noneMatch(own)) {
-                        mounts.add(new ComposeMount(service, process, mount.source(), mount.target(), mount.readOnly() || entry.endsWith(":ro")));
+                        mounts.add(new ComposeMount(
+                                service,
+                                process,
+                                mount.source(),
+                                mount.target(),
+                                mount.readOnly() || entry.endsWith(":ro")));
                     }
                 }
             }
@@ -173,8 +192,11 @@ final class ComposeVolumes {
     private static void showWrittenParts(ComposeMount reader, List<ComposeMount> stored) {
         for (ComposeMount part : List.copyOf(stored)) {
             if (ComposeMount.within(part.source(), reader.source())) {
-                String target = reader.target() + part.source().substring(reader.source().length());
-                if (stored.stream().noneMatch(other -> other.process().equals(reader.process()) && other.target().equals(target))) {
+                String target = reader.target()
+                        + part.source().substring(reader.source().length());
+                if (stored.stream()
+                        .noneMatch(other -> other.process().equals(reader.process())
+                                && other.target().equals(target))) {
                     stored.add(new ComposeMount(reader.service(), reader.process(), part.source(), target, true));
                 }
             }
@@ -183,14 +205,17 @@ final class ComposeVolumes {
 
     private boolean persists(ComposeMount mount) {
         return !mount.isBind()
-                || mounts.stream().anyMatch(writer -> !writer.readOnly()
-                        && !NEVER_WRITTEN.matcher(writer.target()).matches()
-                        && ComposeMount.within(mount.source(), writer.source()));
+                || mounts.stream()
+                        .anyMatch(writer -> !writer.readOnly()
+                                && !NEVER_WRITTEN.matcher(writer.target()).matches()
+                                && ComposeMount.within(mount.source(), writer.source()));
     }
 
     private boolean isFile(ComposeMount mount) {
         Path source = project.path(mount.source());
         return mount.isBind()
-                && (Files.exists(source) ? !Files.isDirectory(source) : FILE_NAME.matcher(mount.target()).matches());
+                && (Files.exists(source)
+                        ? !Files.isDirectory(source)
+                        : FILE_NAME.matcher(mount.target()).matches());
     }
 }

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 /** The manifest that a converter builds, and what the user must add to it. Used by one thread. */
 public final class Conversion {
     static final String VOLUME_SIZE = "10Gi";
-    
 
     final TomlTable vars = new TomlTable();
     final TomlTable deploy = new TomlTable();
@@ -137,7 +136,9 @@ public final class Conversion {
 
     /** Describes each route in one line. */
     public List<String> routeLines(@Nullable String hostname) {
-        return RouteDraft.resolve(routes, hostname).stream().map(RouteDraft::describe).toList();
+        return RouteDraft.resolve(routes, hostname).stream()
+                .map(RouteDraft::describe)
+                .toList();
     }
 
     /** @throws CliException if a loss is not among the accepted ids */

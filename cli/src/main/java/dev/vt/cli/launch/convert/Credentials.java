@@ -31,7 +31,8 @@ final class Credentials {
         return value.matches("(?i)|true|false|null")
                 || (value.matches("(?i)yes|no|on|off|\\d{1,3}") && !mayGuardAccess(name))
                 || (value.matches("[\\w./-]{1,40}")
-                        && name.matches("(?i)(.*_)?(DRIVER|CONNECTION|HOST|PORT|LEVEL|ENV|TZ|LANG|LOCALE|MODE|TYPE|VERSION|TIMEOUT|P?[UG]ID)"));
+                        && name.matches(
+                                "(?i)(.*_)?(DRIVER|CONNECTION|HOST|PORT|LEVEL|ENV|TZ|LANG|LOCALE|MODE|TYPE|VERSION|TIMEOUT|P?[UG]ID)"));
     }
 
     /** Whether a service may admit more clients when this variable is unset. */

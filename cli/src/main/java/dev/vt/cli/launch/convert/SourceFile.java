@@ -82,7 +82,8 @@ public final class SourceFile {
         return conversion;
     }
 
-    public static Conversion convertCompose(Path file, String name, Options options, PrivateFiles files) throws IOException {
+    public static Conversion convertCompose(Path file, String name, Options options, PrivateFiles files)
+            throws IOException {
         return ComposeConverter.convert(file, name, options, files);
     }
 

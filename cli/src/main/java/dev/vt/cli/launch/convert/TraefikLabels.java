@@ -32,8 +32,12 @@ final class TraefikLabels {
         List<String> declared = values(labels, "http\\.services\\..*\\.server\\.port");
         Optional<Integer> port =
                 declared.stream().findFirst().flatMap(Values::port).or(() -> ComposePorts.likelyHttp(process.ports));
-        if (declared.size() > 1 || !values(labels, "(tcp|udp)\\..*|.*\\.(stripprefix|addprefix|replacepath).*").isEmpty()) {
-            out.lose(path, "routers with several ports, rewritten paths, TCP or UDP are not converted; add routes to vt.toml");
+        if (declared.size() > 1
+                || !values(labels, "(tcp|udp)\\..*|.*\\.(stripprefix|addprefix|replacepath).*")
+                        .isEmpty()) {
+            out.lose(
+                    path,
+                    "routers with several ports, rewritten paths, TCP or UDP are not converted; add routes to vt.toml");
             return List.of();
         }
         if (port.isEmpty()) {
@@ -49,7 +53,9 @@ final class TraefikLabels {
         for (String alternative : String.join("||", rules).split("\\|\\|", -1)) {
             Matcher rule = RULE.matcher(alternative.strip());
             if (!rule.matches()) {
-                out.lose(path, "a rule has no route, because it is not Host with an optional PathPrefix; add one to vt.toml");
+                out.lose(
+                        path,
+                        "a rule has no route, because it is not Host with an optional PathPrefix; add one to vt.toml");
                 continue;
             }
             if (firstHost == null) {
@@ -77,7 +83,8 @@ final class TraefikLabels {
             map.forEach((key, value) -> labels.put(String.valueOf(key), String.valueOf(value)));
         } else if (service.peek("labels") instanceof List<?> list) {
             for (Object label : list) {
-                String[] parts = (label instanceof Withheld withheld ? withheld.source() : String.valueOf(label)).split("=", 2);
+                String[] parts =
+                        (label instanceof Withheld withheld ? withheld.source() : String.valueOf(label)).split("=", 2);
                 labels.put(parts[0], parts.length == 2 ? parts[1] : "");
             }
         }

@@ -25,21 +25,26 @@ final class VolumeLayout {
 
     void assign() {
         for (ComposeMount mount : mounts) {
-            boolean outermost = mounts.stream().noneMatch(other -> mount.source().startsWith(other.source() + "/") && !mount.isAnonymous());
+            boolean outermost = mounts.stream()
+                    .noneMatch(other -> mount.source().startsWith(other.source() + "/") && !mount.isAnonymous());
             if (outermost && place(mount).isEmpty()) {
                 out.storage.put(mount.source(), newPlace(mount));
             }
         }
         for (ComposeMount mount : mounts) {
             String[] place = place(mount).orElseThrow().split("/", 2);
-            mount.process().mounts.add(new TomlTable()
-                    .set("path", mount.target())
-                    .set("read_only", Optional.of(true).filter(_ -> mount.readOnly()))
-                    .set("volume", place[0])
-                    .set("subpath", Stream.of(place).skip(1).findFirst())
-                    .set("file", Optional.of(true).filter(_ -> place.length > 1 && isFile.test(mount))));
+            mount.process()
+                    .mounts
+                    .add(new TomlTable()
+                            .set("path", mount.target())
+                            .set("read_only", Optional.of(true).filter(_ -> mount.readOnly()))
+                            .set("volume", place[0])
+                            .set("subpath", Stream.of(place).skip(1).findFirst())
+                            .set("file", Optional.of(true).filter(_ -> place.length > 1 && isFile.test(mount))));
             if (out.volumes.putIfAbsent(place[0], Conversion.VOLUME_SIZE) == null) {
-                out.harmless(mount.service().path("volumes"), "volume " + place[0] + " is new, with " + Conversion.VOLUME_SIZE);
+                out.harmless(
+                        mount.service().path("volumes"),
+                        "volume " + place[0] + " is new, with " + Conversion.VOLUME_SIZE);
             }
             if (isShared(users(place[0]))) {
                 out.sharedVolumes.add(place[0]);
@@ -53,15 +58,21 @@ final class VolumeLayout {
                         ? mount.source().equals(stored.getKey())
                         : ComposeMount.within(mount.source(), stored.getKey()))
                 .max(Comparator.comparingInt(stored -> stored.getKey().length()))
-                .map(stored -> stored.getValue() + mount.source().substring(stored.getKey().length()));
+                .map(stored -> stored.getValue()
+                        + mount.source().substring(stored.getKey().length()));
     }
 
     private List<ProcessDraft> users(String volume) {
-        return users(mount -> place(mount).filter(place -> ComposeMount.within(place, volume)).isPresent());
+        return users(mount ->
+                place(mount).filter(place -> ComposeMount.within(place, volume)).isPresent());
     }
 
     private List<ProcessDraft> users(Predicate<ComposeMount> filter) {
-        return mounts.stream().filter(filter).map(ComposeMount::process).distinct().toList();
+        return mounts.stream()
+                .filter(filter)
+                .map(ComposeMount::process)
+                .distinct()
+                .toList();
     }
 
     private static boolean isShared(List<ProcessDraft> users) {
@@ -78,11 +89,13 @@ final class VolumeLayout {
         String last = mount.source().replaceFirst(".*/", "");
         if (!isFile.test(mount) && ofTheirOwn < (shared ? SHARED_OF_THEIR_OWN : 1)) {
             return Conversion.unique(
-                    Values.name(mount.isAnonymous() ? mount.process().name + "-" + last : last).orElse("data"),
+                    Values.name(mount.isAnonymous() ? mount.process().name + "-" + last : last)
+                            .orElse("data"),
                     name -> out.storage.values().stream().anyMatch(place -> ComposeMount.within(place, name)));
         }
         String volume = Conversion.unique(
-                shared ? "shared" : Values.name(mount.process().name + "-files").orElseThrow(), out.storage::containsValue);
+                shared ? "shared" : Values.name(mount.process().name + "-files").orElseThrow(),
+                out.storage::containsValue);
         return volume + "/"
                 + Conversion.unique(
                         last.replaceAll("[^\\w.-]|^\\.", "_"), name -> out.storage.containsValue(volume + "/" + name));

@@ -67,7 +67,12 @@ class ComposeConversionTest {
                 directory.resolve("compose.yaml"),
                 "compose.yaml",
                 new SourceFile.Options(
-                        directory, null, null, null, reference -> images.getOrDefault(reference, ImageFacts.NONE)).with(publish, storage));
+                                directory,
+                                null,
+                                null,
+                                null,
+                                reference -> images.getOrDefault(reference, ImageFacts.NONE))
+                        .with(publish, storage));
         String text = conversion.manifest("app", "default", conversion.image().orElse(null), "app.example.com");
         ManifestResult read = Manifests.read(text.getBytes(UTF_8));
         assertThat(read).as(text).isInstanceOf(ManifestResult.Valid.class);
@@ -239,7 +244,8 @@ class ComposeConversionTest {
         assertThat(result.process("web").mounts())
                 .extracting(ProcessSpec.Mount::path)
                 .containsExactly("/data");
-        assertThat(result.skipped()).contains("./src: it is not mounted", "./app.conf was not copied", "no Docker socket");
+        assertThat(result.skipped())
+                .contains("./src: it is not mounted", "./app.conf was not copied", "no Docker socket");
     }
 
     @Test
@@ -479,10 +485,24 @@ class ComposeConversionTest {
         storage.putAll(first.conversion.storage());
 
         assertThat(first.losses()).isEmpty();
-        assertThat(storage).isEqualTo(Map.of("./config", "config", "./certs", "web-files/certs", "./notes.db", "web-files/notes.db", "./media", "media"));
-        assertThat(first.process("web").binds()).contains(new ProcessSpec.Bind("web-files", "/srv/notes.db", false, "notes.db", true, false));
-        assertThat(first.process("job").binds()).containsExactly(new ProcessSpec.Bind("media", "/in", true, "new", false, true));
-        assertThat(convert("services: {site: {image: a, volumes: ['./certs:/c']}, job: {image: a, volumes_from: [site]}}").process("job").binds())
+        assertThat(storage)
+                .isEqualTo(Map.of(
+                        "./config",
+                        "config",
+                        "./certs",
+                        "web-files/certs",
+                        "./notes.db",
+                        "web-files/notes.db",
+                        "./media",
+                        "media"));
+        assertThat(first.process("web").binds())
+                .contains(new ProcessSpec.Bind("web-files", "/srv/notes.db", false, "notes.db", true, false));
+        assertThat(first.process("job").binds())
+                .containsExactly(new ProcessSpec.Bind("media", "/in", true, "new", false, true));
+        assertThat(convert(
+                                "services: {site: {image: a, volumes: ['./certs:/c']}, job: {image: a, volumes_from: [site]}}")
+                        .process("job")
+                        .binds())
                 .containsExactly(new ProcessSpec.Bind("web-files", "/c", false, "certs", false, true));
     }
 
@@ -495,12 +515,16 @@ class ComposeConversionTest {
         write("notes.db", "rows");
         write("nginx.conf", "resolver 127.0.0.11;");
 
-        Result result = convert("services: {web: {image: a, volumes: ['./site:/www', './dump.sql:/d.sql', './notes.db:/n.db', '$PWD/nginx.conf:/etc/nginx/nginx.conf']}}");
+        Result result = convert(
+                "services: {web: {image: a, volumes: ['./site:/www', './dump.sql:/d.sql', './notes.db:/n.db', '$PWD/nginx.conf:/etc/nginx/nginx.conf']}}");
 
-        assertThat(result.text).contains("source = \"site\"\npath = \"/www\"", "source = \"dump.sql\"").doesNotContain("canary", "source = \"notes");
-        assertThat(result.process("web").files()).containsExactly(
-                new ProcessSpec.File("/.vt-copy/www/.env", "${secret:WEB__ENV}", false),
-                new ProcessSpec.File("/etc/nginx/nginx.conf", "resolver 100.64.15.254;", false));
+        assertThat(result.text)
+                .contains("source = \"site\"\npath = \"/www\"", "source = \"dump.sql\"")
+                .doesNotContain("canary", "source = \"notes");
+        assertThat(result.process("web").files())
+                .containsExactly(
+                        new ProcessSpec.File("/.vt-copy/www/.env", "${secret:WEB__ENV}", false),
+                        new ProcessSpec.File("/etc/nginx/nginx.conf", "resolver 100.64.15.254;", false));
         assertThat(result.losses()).containsExactly("services.web.volumes:./notes.db");
     }
 
@@ -512,29 +536,46 @@ class ComposeConversionTest {
             7000-7001:21115-21116                  | TCP port 7000 to web:21115; TCP port 7001 to web:21116
             """)
     void publishedPortsGetRoutes(String ports, String routes) throws IOException {
-        assertThat(String.join("; ", convert("services: {web: {image: a, ports: [" + ports + "]}}").routes())).isEqualTo(routes);
+        assertThat(String.join(
+                        "; ",
+                        convert("services: {web: {image: a, ports: [" + ports + "]}}")
+                                .routes()))
+                .isEqualTo(routes);
     }
 
     @Test
     void aLoopbackPortIsOfferedARoute() throws IOException {
-        String file = "services: {web: {image: a, ports: ['127.0.0.1:3000:3000']}, feed: {image: b, ports: ['127.0.0.1:4000:4000']}}";
+        String file =
+                "services: {web: {image: a, ports: ['127.0.0.1:3000:3000']}, feed: {image: b, ports: ['127.0.0.1:4000:4000']}}";
         assertThat(convert(file).conversion.offers()).containsExactly("web:3000", "feed:4000");
 
         publish = List.of("web:3000", "feed:4000=/feed");
 
-        assertThat(convert(file).routes()).containsExactly("https://h.test to web:3000", "https://h.test/feed to feed:4000");
+        assertThat(convert(file).routes())
+                .containsExactly("https://h.test to web:3000", "https://h.test/feed to feed:4000");
     }
 
     @Test
     void aSlowStartIsAwaitedAsLongAsDockerWould() throws IOException {
-        assertThat(convert("services: {web: {image: a, healthcheck: {test: a, start_period: 10m, interval: 5s, timeout: 9s, retries: 200}}}")
-                        .process("web").deploy().startupTimeoutSeconds())
+        assertThat(convert(
+                                "services: {web: {image: a, healthcheck: {test: a, start_period: 10m, interval: 5s, timeout: 9s, retries: 200}}}")
+                        .process("web")
+                        .deploy()
+                        .startupTimeoutSeconds())
                 .isEqualTo(1609);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"restart: ALWAYS", "mem_limit: lots", "ports: [http]", "volumes: ['a:/b:readonly']", "healthcheck: {test: [curl]}",
-        "healthcheck: {test: a, interval: soon}", "depends_on: {web: {condition: healthy}}"})
+    @ValueSource(
+            strings = {
+                "restart: ALWAYS",
+                "mem_limit: lots",
+                "ports: [http]",
+                "volumes: ['a:/b:readonly']",
+                "healthcheck: {test: [curl]}",
+                "healthcheck: {test: a, interval: soon}",
+                "depends_on: {web: {condition: healthy}}"
+            })
     void anUnknownValueIsAnError(String setting) {
         assertThatThrownBy(() -> convert("services: {web: {image: a, " + setting + "}}"))
                 .isInstanceOf(CliException.class)
@@ -552,7 +593,8 @@ class ComposeConversionTest {
             ports: [25:25]                 | services.web.ports:25
             """)
     void aLossMustBeAccepted(String setting, String id) throws IOException {
-        Conversion conversion = convert("services: {db: {image: b, init: true}, web: {image: a, " + setting + "}}").conversion;
+        Conversion conversion =
+                convert("services: {db: {image: b, init: true}, web: {image: a, " + setting + "}}").conversion;
 
         assertThatThrownBy(() -> conversion.requireAccepted(List.of(), "")).hasMessageContaining(id + ": ");
         conversion.requireAccepted(List.of(id), "");
@@ -560,8 +602,10 @@ class ComposeConversionTest {
 
     @Test
     void anEnvFileFollowsTheRulesOfCompose() throws IOException {
-        write(".env", IntStream.range(0, 300).mapToObj(n -> "KEY_" + n + "=\n").collect(Collectors.joining())
-                + "A=one\nA=two\nB=\"$A ${NO:-d} \\$A\"\nINHERITED\n");
+        write(
+                ".env",
+                IntStream.range(0, 300).mapToObj(n -> "KEY_" + n + "=\n").collect(Collectors.joining())
+                        + "A=one\nA=two\nB=\"$A ${NO:-d} \\$A\"\nINHERITED\n");
 
         Result result = convert("services: {web: {image: a, env_file: .env}}");
 

@@ -29,7 +29,9 @@ sealed interface RouteEvent {
     @EventType(value = CREATED, version = 5)
     record Created(
             @JsonUnwrapped RouteDefinition definition,
-            @Text(min = 8, max = 64) @Nullable String challenge, @OmitEmpty boolean sharedIpv4) implements RouteEvent {
+            @Text(min = 8, max = 64) @Nullable String challenge,
+            @OmitEmpty boolean sharedIpv4)
+            implements RouteEvent {
         Created(RouteDefinition definition, @Nullable String challenge) {
             this(definition, challenge, false);
         }
@@ -67,7 +69,8 @@ sealed interface RouteEvent {
 
     /** Returns the oldest version that can hold the event, so that it can be written while older servers run. */
     default int version() {
-        if (this instanceof Created(RouteDefinition route, _, boolean shared) && (shared || route.udp() || route.plain())) {
+        if (this instanceof Created(RouteDefinition route, var _, boolean shared)
+                && (shared || route.udp() || route.plain())) {
             return 5;
         }
         if (this instanceof Created created && created.definition().target().vmId() != null) {
