@@ -48,6 +48,7 @@ static bool await_turn(int session, const struct in6_addr *server) {
 static void set_up(const struct config *config, int session) {
     char image[32] = "/run/vt/image";
     bool shares = config->share_count > 0;
+    volumes_initialize_deferred(config);
     require(!shares || await_turn(session, &config->share_server), "reach the server of the shared volumes", "");
     if (!is_container()) {
         int uncovered = mount_point_clone(AT_FDCWD, "/");
@@ -58,7 +59,7 @@ static void set_up(const struct config *config, int session) {
             require(mount_point_bind("/", &config->binds[i]), "mount a volume at ", config->binds[i].path);
         }
     }
-    require(chmod(CONFIG_VOLUME_ROOT, 0700) == 0, "protect ", CONFIG_VOLUME_ROOT);
+    require(config->bind_count == 0 || chmod(CONFIG_VOLUME_ROOT, 0700) == 0, "protect ", CONFIG_VOLUME_ROOT);
     for (size_t i = 0; i < config->bind_count; i++) {
         require(volumes_initialize_bind(config, &config->binds[i], image), "copy the image's files to the volume at ", config->binds[i].path);
     }

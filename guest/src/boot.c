@@ -324,7 +324,7 @@ static void after_secrets(const char *failure) {
         }
         boot_mark("volumes");
     }
-    if (boot.options->pid1 && boot.config.bind_count > 0) {
+    if (boot.options->pid1 && (boot.config.bind_count > 0 || volumes_have_deferred())) {
         binds_start(&boot.config, on_binds);
     } else {
         after_mounts();

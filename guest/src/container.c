@@ -30,7 +30,7 @@ bool container_root(const struct config *config, char *why, size_t why_size) {
     if (!make_tmp()) {
         return failed("/tmp", why, why_size);
     }
-    return config->bind_count > 0 || make_directories(config->workdir) || failed("workdir", why, why_size);
+    return config->bind_count > 0 || volumes_have_deferred() || make_directories(config->workdir) || failed("workdir", why, why_size);
 }
 
 bool container_close(char *why, size_t why_size) {

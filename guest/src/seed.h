@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-// The copy blocks init and counts against the boot deadline, so it is bounded.
+// The limits of a copy that blocks init.
 enum { SEED_MAX_MIB = 64, SEED_MAX_ENTRIES = 4096, SEED_MAX_DEPTH = 32 };
 
 // Holds the copy until it is complete. A volume that contains nothing else still counts as empty.

@@ -58,9 +58,15 @@ static bool give_to_workload(const struct config *config, int fd, const struct s
            fchmod(fd, (image->st_mode & 07777) | (S_ISDIR(image->st_mode) ? S_IRWXU : S_IRUSR | S_IWUSR)) == 0;
 }
 
+static struct deferred_copy {
+    const char *path;
+    int covered;
+} deferred[CONFIG_VOLUMES];
+static size_t deferred_count;
+
 // A new file system is empty and belongs to root. It gets the contents, owner and mode of the image's directory that it covers, except
 // that a workload that is not root always owns it. One that holds anything is left alone.
-static void initialize_if_new(const struct config *config, const char *path, int covered) {
+static void initialize_if_new(const struct config *config, const char *path, int covered, bool may_block) {
     struct stat found;
     struct stat image;
     bool has_binds = strncmp(path, CONFIG_VOLUME_ROOT "/", sizeof CONFIG_VOLUME_ROOT) == 0;
@@ -72,15 +78,27 @@ static void initialize_if_new(const struct config *config, const char *path, int
     if (is_empty(config, path, directory) && fstat(root, &found) == 0 && found.st_uid == 0 && fstat(covered, &image) == 0) {
         // Programs that want an empty directory for their data refuse one with this in it; e2fsck makes it when it needs it.
         unlinkat(root, "lost+found", AT_REMOVEDIR);
-        if (!seed_volume(covered, root)) {
-            log_system("volume %.256s starts empty: the image's files there were not copied: %s", path,
-                       errno == EFBIG ? "they are too large or too many" : strerror(errno));
+        if (!may_block && !seed_volume(covered, root)) {
+            deferred[deferred_count++] = (struct deferred_copy){.path = path, .covered = fcntl(covered, F_DUPFD_CLOEXEC, 0)};
+            closedir(directory);
+            return;
+        }
+        if (may_block && !seed_volume_unbounded(covered, root)) {
+            dprintf(log_stderr_fd(), "vt: volume %s starts empty: the image's files there were not copied: %s\n", path, strerror(errno));
         }
         if (!give_to_workload(config, root, &image)) {
             initlog("volumes", "not_given", strerror(errno));
         }
     }
     closedir(directory);
+}
+
+bool volumes_have_deferred(void) { return deferred_count > 0; }
+
+void volumes_initialize_deferred(const struct config *config) {
+    for (size_t i = 0; i < deferred_count; i++) {
+        initialize_if_new(config, deferred[i].path, deferred[i].covered, true);
+    }
 }
 
 static int reopen(int fd, int flags) {
@@ -165,12 +183,14 @@ const char *volumes_mount(const struct config *config, char *why, size_t why_siz
         mounted[mounted_count++] = volume->path;
         if (!volume->read_only) {
             disk_grow(device, volume->path, 0);
-            initialize_if_new(config, volume->path, target);
+            initialize_if_new(config, volume->path, target, false);
             freeze_volume(volume->uuid, volume->path);
         }
         close(target);
     }
-    make_directories(config->workdir);  // a volume may have covered it; a failure shows when the workload starts
+    if (!volumes_have_deferred()) {
+        make_directories(config->workdir);  // a volume may have covered it; a failure shows when the workload starts
+    }
     return NULL;
 }
 
@@ -185,7 +205,7 @@ void volumes_initialize_mounted(const struct config *config) {
             covered = mount_point_open("/run/vt", "/empty", false);
         }
         if (covered >= 0) {
-            initialize_if_new(config, volume->path, covered);
+            initialize_if_new(config, volume->path, covered, false);
             close(covered);
         }
     }

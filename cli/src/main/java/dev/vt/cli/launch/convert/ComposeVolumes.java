@@ -152,7 +152,7 @@ final class ComposeVolumes {
         if (mounts.stream().anyMatch(mount -> !mount.isBind() && !mount.isAnonymous())) {
             out.skip(
                     "volumes",
-                    "the data of Docker's volumes is not copied; a new volume gets the image's files at its path, unless they exceed 64 MiB or 4096 entries");
+                    "the data of Docker's volumes is not copied; a new volume gets the image's files at its path");
         }
         if (!out.sharedVolumes.isEmpty()) {
             out.skip(
