@@ -125,7 +125,8 @@ final class GuestBootTest {
                 10,
                 null,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
         try (GuestChannel channel = vm.open(events)) {
             channel.configure(database, TIMEOUT);
             Await.until(
@@ -175,6 +176,19 @@ final class GuestBootTest {
             events.await(GuestStatus.Exited.class);
             assertThat(vm.awaitExit()).isTrue();
             assertThat(events.lines(LogRecord.Stream.STDOUT)).contains("service stopped");
+        }
+    }
+
+    @Test
+    void aNewVolumeGetsLargeFilesOfTheImage() throws Exception {
+        GuestConfig plain = config("echo $(busybox stat -c %s /srv/large) $(busybox stat -c %u /srv) $PWD");
+        GuestConfig withVolume = new GuestConfig(
+                plain.version(), plain.instanceId(), plain.hostname(), plain.process(), List.of(), plain.network(), false, plain.scratch(), plain.scratchBytes(),
+                List.of(new GuestConfig.Volume("/srv", GuestVm.VOLUME_UUID, false)), plain.stopSignal(), plain.stopGraceMs());
+        try (GuestChannel channel = vm.open(events)) {
+            channel.configure(withVolume, TIMEOUT);
+            Await.until(TIMEOUT, () -> !events.lines(LogRecord.Stream.STDOUT).isEmpty());
+            assertThat(events.lines(LogRecord.Stream.STDOUT)).containsExactly((65 << 20) + " 1000 /srv/app");
         }
     }
 

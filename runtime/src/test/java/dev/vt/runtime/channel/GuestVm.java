@@ -4,6 +4,7 @@ import dev.vt.runtime.UnixChannel;
 import dev.vt.runtime.host.TscFrequency;
 import dev.vt.runtime.testing.KernelBundles;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ final class GuestVm implements AutoCloseable {
         run(directory, "truncate", "-s", "256M", scratch.toString());
         run(directory, "mke2fs", "-q", "-t", "ext4", "-O", "^has_journal", scratch.toString());
         Path volume = directory.resolve("volume");
-        run(directory, "truncate", "-s", "64M", volume.toString());
+        run(directory, "truncate", "-s", "128M", volume.toString());
         run(directory, "mke2fs", "-q", "-t", "ext4", "-U", VOLUME_UUID, volume.toString());
         Path bundle = KernelBundles.find();
         String line = "console=ttyS0 quiet panic=-1 reboot=t mitigations=off 8250.nr_uarts=1 random.trust_cpu=on"
@@ -98,6 +99,9 @@ final class GuestVm implements AutoCloseable {
         Files.createDirectories(tree.resolve("run/app/sub"));
         Files.writeString(Files.createDirectories(tree.resolve("var/db/conf")).resolve("seed"), "from the image\n");
         Files.setPosixFilePermissions(tree.resolve("var/db"), PosixFilePermissions.fromString("rwxr-x--x"));
+        try (RandomAccessFile large = new RandomAccessFile(Files.createDirectories(tree.resolve("srv")).resolve("large").toFile(), "rw")) {
+            large.setLength(65 << 20);
+        }
         Files.copy(Path.of("/bin/busybox"), tree.resolve("bin/busybox"));
         tree.resolve("bin/busybox").toFile().setExecutable(true, false);
         for (String applet : APPLETS) {
