@@ -144,4 +144,21 @@ class ComposeSourceTest {
         vt(4, "deploy");
         vt(2, "manifest convert");
     }
+
+    @Test
+    void theLockHoldsOnlyTheValuesThatTheConversionNeeds() throws IOException {
+        edit(".env", "TAG=", "TUNNEL=canary\nLIMIT=2048m\nTAG=");
+        edit("compose.yaml", "  web:", """
+                  tunnel: {image: t, profiles: [public], environment: {TOKEN: $TUNNEL}}
+                  web:
+                    mem_limit: $LIMIT
+                """);
+
+        vt(0, "deploy");
+        assertThat(home.resolve("vt.lock")).content().doesNotContain("canary");
+
+        Files.delete(home.resolve(".env"));
+        vt(0, "deploy");
+        assertThat(release()).contains("2Gi");
+    }
 }

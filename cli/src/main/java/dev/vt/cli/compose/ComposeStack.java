@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +35,10 @@ import org.jspecify.annotations.Nullable;
 
 /** One reading of a {@code vt.toml} that refers to a Compose file. Only {@link #save} writes. Used by one thread. */
 public final class ComposeStack {
+    /** Flags, ports, IPv4 addresses, relative paths and restart policies. */
+    private static final Pattern PLAIN =
+            Pattern.compile("true|false|\\d{1,5}|\\d+(\\.\\d+){3}|[.~]+/.*|always|unless-stopped");
+
     private final Path manifest;
     private final Path directory;
     private final Path file;
@@ -214,27 +219,65 @@ public final class ComposeStack {
         return changed;
     }
 
-    /** A value is public if the manifest shows it anyway, or if the Compose file uses it outside any secret. */
+    /** A value is public if the manifest shows it anyway, or if the conversion needs it outside any secret. */
     private ComposeLock.Masked mask() throws IOException {
         String merged = merge(conversion).text();
         String source = InputFiles.text(file);
         List<String> secrets = conversion.secretValues().values().stream()
                 .map(value -> new String(value, UTF_8))
                 .toList();
-        ComposeLock.Masked masked = files.mask((name, value) -> {
+        Set<String> doubtful = new TreeSet<>();
+        BiPredicate<String, String> mayBePublic = (name, value) -> {
             boolean used = name.startsWith("COMPOSE_")
                     || Pattern.compile("(?m)^[^#\\n]*\\$\\{?" + Pattern.quote(name) + "\\b")
                             .matcher(source)
                             .find();
             return (merged.contains(value) || (used && secrets.stream().noneMatch(secret -> secret.contains(value))))
                     && !PrivateFiles.isCredential(name, value);
-        });
+        };
+        ComposeLock.Masked all = files.mask(mayBePublic);
+        all.envFiles()
+                .values()
+                .forEach(values -> values.forEach((name, value) -> {
+                    if (!RecordedFiles.hasPlaceholder(value)
+                            && !merged.contains(value)
+                            && !PLAIN.matcher(value).matches()) {
+                        doubtful.add(name);
+                    }
+                }));
+        // Such a value may belong to a label or to a service that does not run, where no pattern has examined its use.
+        Set<String> hidden = new TreeSet<>(doubtful);
+        BiPredicate<String, String> isPublic = mayBePublic.and((name, _) -> !hidden.contains(name));
+        ComposeLock.Masked strict = verify(files.mask(isPublic), merged);
+        if (strict.equivalent() || doubtful.isEmpty()) {
+            return strict;
+        }
+        ComposeLock.Masked best = verify(all, merged);
+        if (!best.equivalent()) {
+            return strict;
+        }
+        hidden.clear();
+        for (String name : doubtful) {
+            hidden.add(name);
+            ComposeLock.Masked next = verify(files.mask(isPublic), merged);
+            if (next.equivalent()) {
+                best = next;
+            } else {
+                hidden.remove(name);
+            }
+        }
+        return best;
+    }
+
+    /** Converts with the placeholders, and records whether that gives the same manifest without further losses. */
+    private ComposeLock.Masked verify(ComposeLock.Masked masked, String merged) throws IOException {
         if (masked.envFiles().isEmpty() && masked.secretFiles().isEmpty()) {
             return masked;
         }
         try {
             Conversion without = convert(new RecordedFiles(directory, masked, true), images);
-            boolean equivalent = hash(merged).equals(hash(merge(without).text()));
+            boolean equivalent = hash(merged).equals(hash(merge(without).text()))
+                    && conversion.losses().containsAll(without.losses());
             return new ComposeLock.Masked(
                     masked.envFiles(), masked.secretFiles(), RecordedFiles.digests(without), equivalent);
         } catch (CliException needsValues) {

@@ -66,6 +66,14 @@ final class ComposeConverter {
                 .or(() -> root.text("name"))
                 .flatMap(Values::name)
                 .orElse(null);
+        if (project.variables().isEmpty()
+                && !Files.exists(project.path(".env"))
+                && Files.isRegularFile(options.directory().resolve(".env"))) {
+            out.skip(
+                    ".env",
+                    "variables in the Compose file come only from " + project.shown(".env")
+                            + "; in place of --env-file, create that as a link");
+        }
         select();
         out.storage.putAll(options.storage());
         ComposeFiles files = new ComposeFiles(project, options.directory(), out);
@@ -92,7 +100,7 @@ final class ComposeConverter {
             restart(entry.getKey(), service, process);
         }
         volumes.convert(processes);
-        ComposeRestrictions.findLost(root, processes.keySet(), out);
+        ComposeRestrictions.findLost(project, root, processes.keySet(), out);
         new ComposeRoutes(services, processes, options, out).convert();
         Map<String, String> variables = project.variables();
         processes.forEach((name, process) -> ComposeHealth.convert(
@@ -283,7 +291,8 @@ final class ComposeConverter {
                         limit(limits, "memory", Values::memory, "a size such as 512m"),
                         limit(service, "mem_limit", Values::memory, "a size such as 512m"))
                 .flatMap(Optional::stream)
-                .findFirst();
+                .findFirst()
+                .or(() -> ComposeMemory.estimate(service, out));
         if (memory.isEmpty()) {
             out.defaultMemory.add(process.name);
         }

@@ -9,11 +9,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the variables, env files and secrets of Compose services. Only the variables that are certainly not secret reach the manifest. */
 final class ComposeEnvironment {
+    private static final Pattern LOCAL_ADDRESS =
+            Pattern.compile("[^=]*=https?://localhost([:/].*)?|\\w*_HOSTS=(.*[, ])?localhost([, ].*)?");
+
     private final ComposeProject project;
     private final Section secrets;
     private final Conversion out;
@@ -68,6 +72,11 @@ final class ComposeEnvironment {
                 .filter(name -> name.matches("(?i).*TRUST.*PROX.*"))
                 .forEach(
                         name -> out.skip(name, "proxies do not connect from Docker's address ranges; check the value"));
+        known(service).forEach((name, value) -> {
+            if (LOCAL_ADDRESS.matcher(name + "=" + value).matches()) {
+                out.skip(name, "it names localhost; if it is meant for visitors, set it to the address of the route");
+            }
+        });
         List<String> optional = new ArrayList<>();
         for (String name : table.keys()) {
             if (changes.urls().contains(name)) {
@@ -143,7 +152,7 @@ final class ComposeEnvironment {
             return;
         }
         String text = value instanceof Withheld.Credential credential ? credential.value() : String.valueOf(value);
-        if (value instanceof Withheld || Conversion.isCredential(name, text)) {
+        if (value instanceof Withheld || Conversion.isCredential(name, text) || out.secrets.hasDerived(text)) {
             secret(path, process, name, text);
         } else {
             values.add(text);

@@ -23,7 +23,7 @@ final class ComposeFiles {
     private static final int MAX_INLINE_BYTES = 32 << 10;
 
     private static final Pattern SECRET_NAME = Pattern.compile(
-            "(?i).*(?:\\.env|passw|secret|credential|\\.key|\\.pem|\\.p12|\\.pfx|\\.jks|id_rsa|id_ed25519).*");
+            "(?i).*(?:\\.env|passw|secret|credential|\\.key|\\.pem|\\.p12|\\.pfx|\\.jks|userlist|\\.pgpass|\\.acl|keyfile|id_ecdsa|id_rsa|id_ed25519).*");
 
     /** The patterns for credentials match most source code, so in a directory they apply only to files that may be configuration. */
     private static final Pattern CODE = Pattern.compile(
@@ -197,7 +197,7 @@ final class ComposeFiles {
         write(
                 mount,
                 mount.target(),
-                hasCredential(text)
+                hasCredential(text) || out.secrets.hasDerived(text)
                         ? SecretReferences.replace(
                                 text, SecretReferences::to, part -> hide(mount, mount.source(), part))
                         : text,

@@ -63,6 +63,15 @@ final class ComposeHealth {
                                     : "when port " + process.ports.getFirst() + " accepts connections"));
             return;
         }
+        for (ComposePorts.Published port : ComposePorts.all(service, "ports")) {
+            if (!process.ports.contains(port.hostPort())
+                    && command.toString().matches("(?s).*(?:localhost|127\\.0\\.0\\.1):" + port.hostPort() + "\\D.*")) {
+                out.skip(
+                        path,
+                        "it uses the host's port instead of " + port.port()
+                                + "; unlike in Docker, a process that fails its check gets no traffic");
+            }
+        }
         // A starting instance is checked every second anyway.
         Optional<Integer> _ = seconds(check, "start_interval");
         check.use("test");

@@ -64,7 +64,17 @@ final class ComposeNames {
         service.text("hostname").filter(host -> !host.equals("localhost")).ifPresent(host -> {
             names.add(host);
             service.text("domainname").ifPresent(domain -> names.add(host + "." + domain));
-            out.harmless(service.path("hostname"), "the name resolves, but each instance has a host name of its own");
+            String reason = "the name resolves, but each instance has a host name of its own";
+            if (String.valueOf(service.peek("image")).contains("rabbitmq")
+                    && service.table("environment").peek("RABBITMQ_NODENAME") == null) {
+                out.lose(
+                        service.path("hostname"),
+                        reason + ", under which RabbitMQ stores its data; set RABBITMQ_NODENAME=rabbit@localhost");
+            } else if (host.contains(".") || service.peek("domainname") != null) {
+                out.skip(service.path("hostname"), reason + "; set the public name in the program's configuration");
+            } else {
+                out.harmless(service.path("hostname"), reason);
+            }
         });
         for (String network : networks(name)) {
             Section membership = service.table("networks").table(network);

@@ -21,9 +21,12 @@ final class ComposePorts {
             21, 22, 25, 53, 110, 143, 389, 443, 465, 587, 636, 993, 995, 1025, 1433, 1883, 2222, 3306, 5005, 5432, 5672,
             1935, 3478, 5222, 5269, 6379, 8443, 8883, 9443, 9042, 9092, 9229, 11211, 26257, 27017);
 
+    /** NATS, IRC, Git, Minecraft and Mumble, which are often the only port of a service. */
+    private static final Set<Integer> OWN_PROTOCOL = Set.of(4222, 6667, 6697, 9418, 25565, 64738);
+
     /** Images whose HTTP ports are for developers or other services. */
     private static final Pattern BACKING = Pattern.compile(
-            "(?:.*/)?(?:postgres|postgis|pgvector|timescaledb|mysql|mariadb|mongo|redis|valkey|memcached|rabbitmq|kafka|zookeeper|clickhouse|logstash|elasticsearch|opensearch|meilisearch|minio|adminer|phpmyadmin|pgadmin|mailhog|mailpit|maildev)[^/]*");
+            "(?:.*/)?(?:postgres|postgis|pgvector|timescaledb|mysql|mariadb|mongo|redis|valkey|memcached|rabbitmq|kafka|zookeeper|clickhouse|logstash|elasticsearch|opensearch|meilisearch|minio|adminer|phpmyadmin|pgadmin|mailcatcher|mailhog|mailpit|maildev)[^/]*");
 
     /** Databases and debuggers, whatever their image. */
     private static final Set<Integer> INTERNAL = Set.of(1433, 3306, 5005, 5432, 6379, 9042, 9229, 11211, 26257, 27017);
@@ -117,6 +120,7 @@ final class ComposePorts {
         List<Published> ports = isBacking(service) ? List.of() : all(service, "ports");
         List<Published> candidates = ports.stream()
                 .filter(published -> !NOT_HTTP.contains(published.port()) && published.hostPort() != 443)
+                .filter(published -> !OWN_PROTOCOL.contains(published.port()))
                 .toList();
         // Beside other ports of unknown kind, an unknown port is as likely to speak a protocol of its own.
         boolean single = candidates.stream()

@@ -11,11 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A Compose file with the files beside it, as {@code docker compose up} reads them: the override file, {@code .env}, and those that it names. */
@@ -24,6 +26,13 @@ final class ComposeProject {
 
     /** Aliases let a small file describe a document of any size. */
     private static final int MAX_VALUES = 100_000;
+
+    /** Compose reads the first of these that exists, whichever default name the main file has. */
+    private static final List<String> OVERRIDES = List.of(
+            "compose.override.yml",
+            "compose.override.yaml",
+            "docker-compose.override.yml",
+            "docker-compose.override.yaml");
 
     private final Path file;
     private final String name;
@@ -78,8 +87,7 @@ final class ComposeProject {
         if (!envFiles.containsKey(shown) && Files.isRegularFile(path(relative))) {
             try {
                 Map<String, String> outer = path(relative).equals(path(".env")) ? Map.of() : variables();
-                Dotenv dotenv = Dotenv.parseAsCompose(
-                        InputFiles.bytes(path(relative), InputFiles.MAX_BYTES), outer, Interpolation::expand);
+                Dotenv dotenv = parseEnv(InputFiles.bytes(path(relative), InputFiles.MAX_BYTES), outer);
                 dotenv.warnings().forEach(warning -> out.skip(shown + ":" + warning.line(), warning.message()));
                 envFiles.put(shown, dotenv.values());
                 out.sources.add(shown);
@@ -89,6 +97,19 @@ final class ComposeProject {
             }
         }
         return privateFiles.variables(path(relative), Optional.ofNullable(envFiles.get(shown)));
+    }
+
+    /** Records the values into which the file inserts a credential, unless the patterns recognize them anyway. */
+    private Dotenv parseEnv(byte[] content, Map<String, String> outer) {
+        Set<String> derived = new HashSet<>();
+        Dotenv dotenv = Dotenv.parseAsCompose(
+                content, outer, (value, known, onUnset) -> Interpolation.expand(value, known, onUnset, derived::add));
+        dotenv.values().forEach((key, value) -> {
+            if (derived.contains(value) && !Credentials.inVariable(key, value) && !Credentials.isSetting(key, value)) {
+                out.secrets.markDerived(value);
+            }
+        });
+        return dotenv;
     }
 
     /** Null if the file does not exist. */
@@ -117,7 +138,7 @@ final class ComposeProject {
 
     private List<String> overrideNames() {
         String stem = String.valueOf(file.getFileName()).replaceFirst("\\.ya?ml$", "");
-        return stem.matches("(docker-)?compose") ? List.of(stem + ".override.yaml", stem + ".override.yml") : List.of();
+        return stem.matches("(docker-)?compose") ? OVERRIDES : List.of();
     }
 
     private Map<?, ?> parse(Path source, String shown) throws IOException {
@@ -161,6 +182,12 @@ final class ComposeProject {
         }
         Map<String, @Nullable Object> merged = ComposeMerge.merge(base, own);
         merged.remove("extends");
+        if (merged.get("links") instanceof List<?> links) {
+            List<String> linked = links.stream()
+                    .map(entry -> String.valueOf(entry).replaceFirst(":.*", ""))
+                    .toList();
+            return ComposeMerge.merge(merged, Map.of("depends_on", linked));
+        }
         return merged;
     }
 

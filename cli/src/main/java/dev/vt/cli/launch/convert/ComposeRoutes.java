@@ -20,6 +20,8 @@ final class ComposeRoutes {
     private static final Pattern CHOICE = Pattern.compile("([\\w.-]+:\\d+)(?:=([\\w.-]*)(/.*)?)?");
     private static final Set<Integer> DENIED = Set.of(23, 25, 80, 135, 136, 137, 138, 139, 443, 445);
     private static final Set<Integer> CLUSTER_UDP = Set.of(7403, 7404, 7412, 7413, 7414, 51820);
+    private static final Set<Integer> SMTP = Set.of(25, 465, 587);
+    private static final Pattern RESOLVER = Pattern.compile("pihole|adguard|unbound|technitium|recursor|bind9");
 
     private final Section services;
     private final SequencedMap<String, ProcessDraft> processes;
@@ -86,6 +88,25 @@ final class ComposeRoutes {
                     "the app has no route, because these settings may restrict access and were not carried over: "
                             + String.join(", ", out.lostRestrictions)
                             + "; correct them, or launch with --port to publish the app without them");
+        }
+        processes.forEach((name, process) -> reportHiddenClients(services.table(name), process));
+    }
+
+    /** Mail servers and resolvers commonly serve every client that has a private address. */
+    private void reportHiddenClients(Section service, ProcessDraft process) {
+        List<Integer> relayed = out.routes.stream()
+                .filter(route -> route.process().equals(process) && route.kind() != Kind.HTTP)
+                .map(RouteDraft::port)
+                .toList();
+        String id = service.path("ports") + ":client-address";
+        String cause = "TCP, TLS and UDP routes replace the client's address with a private one, so ";
+        if (relayed.stream().anyMatch(SMTP::contains)
+                || (relayed.contains(53)
+                        && RESOLVER.matcher(String.valueOf(service.peek("image")))
+                                .find())) {
+            out.lose(id, cause + "a service that trusts local clients relays mail or resolves names for everyone");
+        } else if (!relayed.isEmpty()) {
+            out.skip(id, cause + "address rules, bans and NAT traversal do not work");
         }
     }
 

@@ -22,10 +22,10 @@ final class ComposeVolumes {
 
     /** Scripts and server configuration, which no program rewrites although they are seldom marked read-only. */
     private static final Pattern NEVER_WRITTEN =
-            Pattern.compile("/docker-entrypoint.*|.*\\.(?:sh|sql|cnf|template)|/etc/nginx/.*\\.conf|.*/Caddyfile");
+            Pattern.compile(".*\\.(?:sh|sql|cnf|template)|/etc/nginx/.*\\.conf|.*/Caddyfile");
 
     private static final Pattern FILE_NAME = Pattern.compile(
-            "(?i).*(?:\\.(?:db|sqlite3?|json|ya?ml|toml|ini|conf|cfg|cnf|xml|env|php|py|js|sh|sql|txt|log|pem|crt|key|template|properties|htpasswd)|/Caddyfile)");
+            "(?i)(?!.*/\\.?acme\\.sh$).*(?:\\.(?:db|sqlite3?|json|ya?ml|toml|ini|conf|cfg|cnf|xml|env|php|py|js|sh|sql|txt|log|pem|crt|key|template|properties|htpasswd)|/Caddyfile)");
 
     private final ComposeProject project;
     private final Section root;
@@ -44,6 +44,7 @@ final class ComposeVolumes {
     void add(Section service, ProcessDraft process, List<String> imageVolumes) throws IOException {
         String path = service.path("volumes");
         List<String> targets = new ArrayList<>();
+        List<String> readOnly = new ArrayList<>();
         Object tmpfs = service.peek("tmpfs");
         (tmpfs instanceof List<?> list ? list.stream() : Stream.ofNullable(tmpfs))
                 .forEach(entry -> targets.add(String.valueOf(entry).replaceFirst(":.*", "")));
@@ -53,20 +54,25 @@ final class ComposeVolumes {
                     .map(Withheld.class::cast)
                     .findFirst();
             if (withheld.isPresent()) {
-                out.lose(path, "a mount is missing, because " + withheld.get().reason());
+                // Accepting one missing mount must not accept the next.
+                String variable = withheld.get() instanceof Withheld.Unresolved unset ? ":" + unset.variable() : "";
+                out.lose(
+                        path + variable,
+                        "a mount is missing, because " + withheld.get().reason());
                 ComposeRestrictions.mountLost(service, withheld.get().source(), out);
             } else if (entry instanceof Map<?, ?> map && "tmpfs".equals(map.get("type"))) {
                 targets.add(String.valueOf(map.get("target")));
                 out.harmless(path, map.get("target") + " is on the scratch disk, not in memory");
             } else {
                 ComposeMount mount = ComposeMount.parse(service, process, entry);
-                targets.add(mount.target());
+                (mount.readOnly() ? readOnly : targets).add(mount.target());
                 add(mount);
             }
         }
         for (String directory : imageVolumes) {
             ComposeMount mount = ComposeMount.of(service, process, "", directory, false);
             if (targets.stream().noneMatch(target -> ComposeMount.within(mount.target(), target))
+                    && !readOnly.contains(mount.target())
                     && MountPaths.problem(mount.target(), List.of()).isEmpty()) {
                 targets.add(mount.target());
                 add(mount);
@@ -207,8 +213,14 @@ final class ComposeVolumes {
         return !mount.isBind()
                 || mounts.stream()
                         .anyMatch(writer -> !writer.readOnly()
-                                && !NEVER_WRITTEN.matcher(writer.target()).matches()
+                                && !isNeverWritten(writer)
                                 && ComposeMount.within(mount.source(), writer.source()));
+    }
+
+    /** A directory can be named like a script, as {@code /etc/acme.sh} is. */
+    private boolean isNeverWritten(ComposeMount mount) {
+        return mount.target().startsWith("/docker-entrypoint")
+                || (NEVER_WRITTEN.matcher(mount.target()).matches() && isFile(mount));
     }
 
     private boolean isFile(ComposeMount mount) {

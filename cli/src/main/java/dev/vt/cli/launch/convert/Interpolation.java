@@ -3,6 +3,7 @@ package dev.vt.cli.launch.convert;
 import dev.vt.manifest.SecretReferences;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +48,14 @@ final class Interpolation {
     }
 
     /** Expands a value of an env file, in which an unset variable is empty. */
-    static String expand(String value, Map<String, String> variables, Runnable onUnset) {
+    static String expand(String value, Map<String, String> variables, Runnable onUnset, Consumer<String> onCredential) {
         Interpolation one = new Interpolation(variables, (_, known) -> Objects.requireNonNullElse(known, ""));
         String text = one.expand(value, 0);
         if (one.missing != null) {
             onUnset.run();
+        }
+        if (one.credential) {
+            onCredential.accept(text);
         }
         return text;
     }

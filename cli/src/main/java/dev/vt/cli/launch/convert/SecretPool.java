@@ -17,6 +17,19 @@ final class SecretPool {
     private final Map<String, Optional<byte[]>> values = new LinkedHashMap<>();
 
     private final Set<String> reserved = new HashSet<>();
+    private final Set<String> derived = new HashSet<>();
+
+    /** Records a value that is built from a credential, and each word into which a command may split it. */
+    void markDerived(String value) {
+        derived.addAll(List.of(value.split("[\\s'\"]+", -1)));
+        derived.remove("");
+    }
+
+    /** A short value occurs in other text by chance, so it counts only as a whole word. */
+    boolean hasDerived(String text) {
+        List<String> words = List.of(text.split("[\\s'\"=]+", -1));
+        return derived.stream().anyMatch(value -> value.length() < 4 ? words.contains(value) : text.contains(value));
+    }
 
     /** Reserves the key of a secret that the server sets. */
     void reserve(String key) {
@@ -78,7 +91,10 @@ final class SecretPool {
     /** Returns the value of {@code secrets.only}; empty if the process receives all secrets under their own names. */
     Optional<List<String>> selection(ProcessDraft process) {
         if (process.secrets == null
-                || (reserved.isEmpty() && process.secrets.keySet().equals(values.keySet()))) {
+                || (reserved.isEmpty()
+                        && process.secrets.keySet().equals(values.keySet())
+                        && process.secrets.entrySet().stream()
+                                .allMatch(entry -> entry.getKey().equals(entry.getValue())))) {
             return Optional.empty();
         }
         return Optional.of(process.secrets.entrySet().stream()

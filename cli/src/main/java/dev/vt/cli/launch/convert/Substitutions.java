@@ -57,7 +57,7 @@ final class Substitutions {
         List<String> result = new ArrayList<>();
         for (String word : words) {
             result.add(word);
-            if (Credentials.inCommand(result)) {
+            if (Credentials.inCommand(result) || out.secrets.hasDerived(word)) {
                 int value = word.matches("(?s)--[\\w.-]+=.+") ? word.indexOf('=') + 1 : 0;
                 result.set(result.size() - 1, word.substring(0, value) + hideWord(path, word.substring(value)));
             }

@@ -612,4 +612,147 @@ class ComposeConversionTest {
         assertThat(result.process("web").vars()).hasSize(300);
         assertThat(result.secret("B")).isEqualTo("two d $A");
     }
+
+    @Test
+    void anOverrideFileAppliesUnderEitherName() throws IOException {
+        write("docker-compose.override.yml", "services: {web: {ports: !override ['127.0.0.1:80:80']}}");
+
+        assertThat(convert("services: {web: {image: a, ports: ['80:80']}}").routes())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "environment: {smtp_user: 'me:canary'}",
+                "environment: [VPN_PSK=canary]",
+                "environment: [REDIS_ARGS=--requirepass canary]",
+                "environment: [HEADERS=Authorization=Bearer canary]",
+                "environment: [ADMIN]",
+                "command: serve $ADMIN",
+                "command: serve $FLAGS"
+            })
+    void aCredentialUnderAnOrdinaryNameStaysSecret(String setting) throws IOException {
+        write(".env", "PASSWORD=canary\nADMIN=root/${PASSWORD}\nFLAGS=\"-x ${PASSWORD}\"\n");
+
+        Result result = convert("services: {web: {image: a, " + setting + "}}");
+
+        assertThat(result.text + result.skipped()).doesNotContain("canary");
+        assertThat(result.conversion.secretValues().keySet())
+                .anyMatch(name -> result.secret(name).contains("canary"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE USER a IDENTIFIED BY 'canary';",
+                "<password>canary</password>",
+                "<entry name='database.password'>canary</entry>",
+                "define('DB_PASSWORD', 'canary');",
+                "$c['password'] = 'canary';",
+                "secret_key_base: canary"
+            })
+    void aCredentialInAMountedFileStaysSecret(String content) throws IOException {
+        write("setup", content);
+
+        Result result = convert("services: {web: {image: a, volumes: ['./setup:/setup:ro']}}");
+
+        assertThat(result.text).doesNotContain("canary");
+        assertThat(result.secret("WEB_SETUP")).isEqualTo(content);
+    }
+
+    @Test
+    void aRenamedSecretKeepsItsValueInAProcessThatHasEveryName() throws IOException {
+        Result result = convert("""
+                services:
+                  web: {image: a, environment: {PASSWORD: one}}
+                  db: {image: b, environment: {PASSWORD: two, DB_PASSWORD: two}}
+                """);
+
+        assertThat(result.process("db").secretsOnly()).containsEntry("PASSWORD", "DB_PASSWORD");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ports: [80:80, 127.0.0.1:8080:8080]               | zip@docker      | 1
+        ports: [80:80]                                    | zip, sso@docker | 0
+        ports: [100.64.0.7:80:80]                         | zip             | 0
+        command: --entrypoints.web.http.middlewares=sso   | zip             | 0
+        """)
+    void theRestrictionsOfTraefikAreNotDropped(String setting, String middlewares, int routes) throws IOException {
+        String file = """
+                services:
+                  proxy: {image: traefik, volumes: [/run/docker.sock:/d, ./proxy:/etc/traefik], %s}
+                  web:
+                    image: a
+                    expose: [80]
+                    labels: ["traefik.http.routers.a.middlewares=%s", traefik.http.middlewares.zip.compress=true]
+                """.formatted(setting, middlewares);
+        assertThat(convert(file).routes()).hasSize(routes);
+
+        Files.createDirectory(directory.resolve("proxy"));
+        write("proxy/traefik.yml", "entryPoints: {web: {http: {middlewares: [sso]}}}");
+        assertThat(convert(file).losses()).containsExactly("routes");
+    }
+
+    @Test
+    void aDirectoryNamedLikeAScriptAndAVolumeBelowReadOnlyFilesPersist() throws IOException {
+        Files.createDirectory(directory.resolve("acme"));
+        Files.createDirectory(directory.resolve("site"));
+        images.put("a", new ImageFacts(List.of(), List.of("/www", "/www/uploads"), null));
+
+        Result result = convert(
+                "services: {web: {image: a, volumes: [./acme:/etc/acme.sh, ./new:/acme.sh, ./site:/www:ro]}}");
+
+        assertThat(result.conversion.storage()).containsOnlyKeys("./acme", "./new", "web:/www/uploads");
+        assertThat(result.text).doesNotContain("file = true");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        image: pihole/pihole, ports: [53:53/udp] | services.web.ports:client-address
+        image: a, ports: [2525:25]               | services.web.ports:client-address
+        image: rabbitmq, hostname: queue         | services.web.hostname
+        image: a, volumes: [$MEDIA:/m]           | services.web.volumes:MEDIA
+        """)
+    void aDifferenceThatEndangersThisServiceIsALoss(String settings, String id) throws IOException {
+        assertThat(convert("services: {web: {" + settings + "}}").losses()).containsExactly(id);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ports: [21116:21116/udp]                                   | NAT traversal
+        ports: [25565:25565]                                       | client's address
+        hostname: mail.example.com, expose: [80]                   | set the public name
+        environment: [ROOT_URL=http://localhost], expose: [80]     | ROOT_URL: it names localhost
+        ports: [8100:80], healthcheck: {test: curl localhost:8100} | the host's port instead of 80
+        """)
+    void aDifferenceThatMayMatterIsNoted(String settings, String note) throws IOException {
+        assertThat(convert("services: {web: {image: a, " + settings + "}}")
+                        .conversion
+                        .notes())
+                .singleElement()
+                .asString()
+                .contains(note);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        environment: [OPTS=-Xms128m -Xmx512m]  | 1Gi
+        command: --innodb-buffer-pool-size=4G  | 5Gi
+        mem_reservation: 2g                    | 2Gi
+        mem_reservation: 128m                  | 512Mi
+        command: java -Xmx1g, mem_limit: 1200m | 1200Mi
+        """)
+    void memoryWithoutALimitCoversWhatTheServiceDeclares(String settings, String memory) throws IOException {
+        assertThat(convert("services: {web: {image: a, " + settings + "}}").text)
+                .contains("memory = \"" + memory + "\"");
+    }
+
+    @Test
+    void aLinkIsADependency() throws IOException {
+        Result result = convert("services: {web: {image: a, links: ['db:sql']}, db: {image: b}}");
+
+        assertThat(result.process("web").dependsOn()).containsExactly("db");
+    }
 }
