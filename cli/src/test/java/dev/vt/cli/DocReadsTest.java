@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Keeps the number of string-keyed reads of {@link Doc}, such as {@code doc.str("name")}, from growing. */
 class DocReadsTest {
     /** Lower this when you convert a command to records. Never raise it. */
-    private static final int MAX_READS = 1510;
+    private static final int MAX_READS = 1504;
 
     @Test
     void stringKeyedReadsDoNotIncrease() {

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 /** Lists the URLs of an environment's HTTP routes, each with the reason it is not being served yet, if any. */
 public final class RouteUrls {
+    record Endpoint(String url, String hostname, int listenPort, String reasonCode, String detail) {}
+
     private RouteUrls() {}
 
     static List<Receipt.Url> read(Session session) {
@@ -25,30 +27,34 @@ public final class RouteUrls {
     }
 
     public static List<Receipt.Url> of(List<Doc> endpoints) {
-        return endpoints.stream().flatMap(RouteUrls::url).toList();
+        return endpoints.stream().flatMap(endpoint -> url(endpoint.as(Endpoint.class))).toList();
     }
 
     /** A route without a URL is listed only if IPv4 clients cannot reach it. */
-    private static Stream<Receipt.Url> url(Doc endpoint) {
-        if (!endpoint.str("url").isEmpty()) {
-            return Stream.of(new Receipt.Url(endpoint.str("url"), note(endpoint)));
+    private static Stream<Receipt.Url> url(Endpoint endpoint) {
+        if (!endpoint.url().isEmpty()) {
+            return Stream.of(new Receipt.Url(endpoint.url(), note(endpoint)));
         }
-        return endpoint.str("reason_code").equals("ipv4_not_enabled")
+        return endpoint.reasonCode().equals("ipv4_not_enabled")
                 ? Stream.of(new Receipt.Url(
-                        endpoint.str("hostname") + ":" + endpoint.str("listen_port"), endpoint.str("detail")))
+                        endpoint.hostname() + ":" + endpoint.listenPort(), endpoint.detail()))
                 : Stream.empty();
     }
 
     /** Returns why the endpoint is not being served; empty if it is. */
     public static String note(Doc endpoint) {
-        return switch (endpoint.str("reason_code")) {
+        return note(endpoint.as(Endpoint.class));
+    }
+
+    private static String note(Endpoint endpoint) {
+        return switch (endpoint.reasonCode()) {
             case "" -> "";
-            case "certificate_pending" -> "certificate not issued yet: " + endpoint.str("detail");
-            case "certificate_failed" -> "no valid certificate: " + endpoint.str("detail");
+            case "certificate_pending" -> "certificate not issued yet: " + endpoint.detail();
+            case "certificate_failed" -> "no valid certificate: " + endpoint.detail();
             case "ipv4_not_enabled" -> "IPv6 only";
             case "maintenance" -> "shows the maintenance page";
             case "no_ready_backend" -> "no instance is ready";
-            default -> "not serving yet: " + endpoint.str("reason_code");
+            default -> "not serving yet: " + endpoint.reasonCode();
         };
     }
 }
