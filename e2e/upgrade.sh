@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Upgrades an installation of the oldest release to this checkout, role by role: through every release (chain), or directly (jump).
-# Its VMs must keep running, its data and backups must open, and the previous client, agent and edge must work against each new server.
-# Needs root, a mirror of Debian, a built program (./dev build) and the project's git history. The chain also needs micromamba.
-# e2e/upgrade.sh chain|jump direct|raft [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+# A managed database is slow under emulation, so it has a path of its own (database), which starts at the first release that has one.
+# The VMs must keep running, the data and backups must open, and the previous client, agent and edge must work against each new server.
+# Needs root, a mirror of Debian, a built program (./dev build) and the project's git history. The database also needs micromamba.
+# e2e/upgrade.sh chain|jump|database direct|raft [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
@@ -10,13 +11,17 @@ source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
 
-# Oldest first. Each has a step_populate_RELEASE in upgrade/data.sh.
+# Oldest first. Each has a populate_RELEASE in upgrade/data.sh.
 releases=(b118f669 cbc874ef 6be5845c)
 
 path=${1:-} mode=${2:-}
-[[ "$path $mode" =~ ^(chain|jump)\ (direct|raft)$ ]] || die "usage: e2e/upgrade.sh chain|jump direct|raft [STEP...]"
+[[ "$path $mode" =~ ^(chain|jump|database)\ (direct|raft)$ ]] || die "usage: e2e/upgrade.sh chain|jump|database direct|raft [STEP...]"
 oldest=${releases[0]}
-[ "$path" = chain ] || releases=("$oldest")
+case $path in
+  jump) releases=("$oldest") ;;
+  database) releases=("${releases[@]:2}") ;;
+esac
+first=${releases[0]}
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-upg-$path}
 hosts_count=1
 nodes=(1)
@@ -39,21 +44,25 @@ all_steps() {
   local release
   printf '%s\n' build up
   for release in "${releases[@]}"; do
-    [ "$release" = "$oldest" ] || printf '%s\n' {server,agent}_"$release"
+    [ "$release" = "$first" ] || printf '%s\n' {server,agent}_"$release"
     printf '%s\n' {populate,back_up}_"$release"
   done
   printf '%s\n' server_current agent_current
-  [ "$path" = jump ] || printf '%s\n' package_layout billing audit_export shop database project_export sites restore_vms
-  printf '%s\n' config restore_volume
-  [ "$path" = jump ] || echo continuous_backup
-  echo restore_server
-  [ "$path" = jump ] || echo restore_store
+  case $path in
+    jump) printf '%s\n' config restore_volume restore_server ;;
+    database) printf '%s\n' database continuous_backup restore_server restore_store ;;
+    chain)
+      printf '%s\n' package_layout billing audit_export shop project_export sites restore_vms config restore_volume
+      printf '%s\n' continuous_backup restore_server restore_store
+      ;;
+  esac
 }
 
 # Defines the steps that every version has. The version of this checkout is called "current".
 define_steps() {
-  local previous=$oldest version
+  local previous=$first version
   for version in "${releases[@]:1}" current; do
+    eval "step_populate_$previous() { use $previous; populate_$previous; }"
     eval "step_back_up_$previous() { back_up $previous; }"
     eval "step_server_$version() { upgrade_server $previous $version; }"
     eval "step_agent_$version() { upgrade_agent $version; }"
@@ -83,7 +92,7 @@ restart_server() {
   expect_within 300 serves
 }
 
-deploy() { operator deploy --app "$1" --manifest "$(checkout "$oldest")/samples/$1/vt.toml" --image "$image" --yes --wait --wait-timeout 5m; }
+deploy() { operator deploy --app "$1" --manifest "$(checkout "$first")/samples/$1/vt.toml" --image "$image" --yes --wait --wait-timeout 5m; }
 in_keeper() { operator exec --app keeper --process keeper --no-tty -- "$@"; }
 # in_vm RELEASE COMMAND...: in the VM that the release created.
 in_vm() { operator vms console "machine-$1" --no-tty -- "${@:2}"; }
@@ -148,7 +157,7 @@ step_build() {
     ln -sfT "$dir" "$home/versions/$release"
   done
   samples/hello/build.sh 1 >&2
-  [ "$path" = jump ] || build_images postgres17
+  [ "$path" != database ] || build_images postgres17
 }
 
 step_up() {
@@ -156,10 +165,12 @@ step_up() {
   mount --mkdir -t tmpfs -o mode=0700 tmpfs "$run/1/secrets"
   hosts_up
   on 1 ip address add $address dev lo
-  restart_server "$oldest"
+  restart_server "$first"
   sign_in
-  expect_exit 0 "$JAVA_HOME/bin/keytool" -importcert -noprompt -file "$home/ca.pem" -keystore "$home/trust.p12" -storepass changeit
-  restart_server "$oldest"
+  if [ "$first" = "$oldest" ]; then
+    expect_exit 0 "$JAVA_HOME/bin/keytool" -importcert -noprompt -file "$home/ca.pem" -keystore "$home/trust.p12" -storepass changeit
+    restart_server "$oldest"
+  fi
   join_machines
 }
 
@@ -231,7 +242,7 @@ step_package_layout() {
   done
 }
 
-set_keys() { operator config get --json | jq -r '.item.set_keys | . - ["backup.segment_every_seconds", "postgres.image"] | join(" ")'; }
+set_keys() { operator config get --json | jq -r '.item.set_keys | . - ["backup.segment_every_seconds"] | join(" ")'; }
 # Prints the keys that differ from the defaults of this version although they are not set.
 outdated_keys() {
   operator config diff 0 --json | jq -r '.item | (.changes | map(.path)) - .set_keys | join(" ")'
@@ -307,7 +318,8 @@ step_restore_server() {
 
 step_restore_store() {
   local release
-  for release in "${releases[@]:1}"; do
+  for release in "${releases[@]}"; do
+    [ "$release" != "$oldest" ] || continue
     restore_server "$release" --from-store "dir:$home/saved/$release/store"
     expect_within 30 prints succeeded operator vms backups "machine-$release"
     step_sites

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from stage_table import Cpu, Stage, When, by_lab
 
-TURNS = 26
+TURNS = 27
 LANES = 2
 LAB_START_MINUTES = 2
 COUNTER = ".ci/landing"

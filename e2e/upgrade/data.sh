@@ -1,8 +1,7 @@
 # The data that each release introduced, and the steps of e2e/upgrade.sh that check it after the last upgrade.
 # shellcheck shell=bash disable=SC2154 # the journey sets the variables
 
-step_populate_b118f669() {
-  use b118f669
+populate_b118f669() {
   operator image push guest/build/samples/hello-1 "$image" >/dev/null
   operator projects create sample >/dev/null
   local app
@@ -17,21 +16,23 @@ step_populate_b118f669() {
   operator config set "backup.stores=[\"main=dir:$home/backups\"]" >/dev/null
 }
 
-step_populate_cbc874ef() {
-  use cbc874ef
+populate_cbc874ef() {
   expect_exit 0 operator sites settings set --preview-domain preview.example.test
   expect_exit 0 operator site-hosts add web1 --address fd99::1 --user admin
   sites_data >"$home/sites"
   operator config set backup.segment_every_seconds=3 >/dev/null
 }
 
-step_populate_6be5845c() {
-  use 6be5845c
-  populate_database
-  populate_shop
-  populate_exports
-  expect_within 180 api_has main "(.backup.restorable_until[:19] + \"Z\" | fromdate) > $(cat "$home/second-order")"
-  expect_within 120 idle_sleeps
+populate_6be5845c() {
+  if [ "$path" = database ]; then
+    populate_b118f669
+    populate_cbc874ef
+    populate_database
+  else
+    populate_shop
+    populate_exports
+    expect_within 120 idle_sleeps
+  fi
 }
 
 sites_data() { operator sites settings get --json && operator site-hosts get web1 --json | jq '.item | {id, address, public_key}'; }
@@ -67,7 +68,7 @@ populate_database() {
   sql main 'CREATE TABLE orders AS SELECT 1 AS id'
   sql main 'SELECT clock_timestamp()' >"$home/first-order"
   sql main 'INSERT INTO orders VALUES (2)'
-  date +%s >"$home/second-order"
+  expect_within 180 api_has main "(.backup.restorable_until[:19] + \"Z\" | fromdate) > $EPOCHSECONDS"
 }
 
 # One process receives one of two secrets, and the other one sleeps.
