@@ -12,7 +12,7 @@ edges=(2 3)
 client_host=4
 [ "${VT_E2E_DRIVER:-}" != container ] || agent_flags=(--driver container --allow-weak-isolation)
 
-export VT_ORG=dev VT_PROJECT=default VT_ENV=prod
+export VT_ORG=dev VT_ENV=prod
 waiting=(--wait --wait-timeout 15m)
 notes=https://notes.example.test
 forge=https://forge.example.test
