@@ -42,6 +42,9 @@ launch() {
   expect_no_match $password "$home/$1"/vt.* "$work/all"
 }
 
+# shrink APP VOLUME...: a backup also reads the unused part of a volume, which takes minutes at the default size.
+shrink() { printf '\n[[volumes]]\nname = "%s"\nsize = "1Gi"\n' "${@:2}" >>"$home/$1/vt.toml"; }
+
 # edit APP SED_SCRIPT PROCESS: deploys an edit of the Compose file, which must leave that process running.
 edit() {
   local before
@@ -69,7 +72,10 @@ step_up() {
   show 0 config set "backup.stores=[\"main=dir:$home/store\"]" 'edge.shared_ports=["53","443","1024-65535"]' --yes
 }
 
-step_notes_launch() { launch notes nginx php mariadb; }
+step_notes_launch() {
+  launch notes nginx php mariadb
+  shrink notes html assets db
+}
 
 step_notes_upload() {
   mkdir -p "$home/assets"
@@ -129,7 +135,10 @@ step_notes_restore() {
   post_note restored
 }
 
-step_forge_launch() { launch forge gitea dnsmasq; }
+step_forge_launch() {
+  launch forge gitea dnsmasq
+  shrink forge data
+}
 
 step_forge_deploy() {
   deploy forge

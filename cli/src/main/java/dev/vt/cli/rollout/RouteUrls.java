@@ -27,7 +27,9 @@ public final class RouteUrls {
     }
 
     public static List<Receipt.Url> of(List<Doc> endpoints) {
-        return endpoints.stream().flatMap(endpoint -> url(endpoint.as(Endpoint.class))).toList();
+        return endpoints.stream()
+                .flatMap(endpoint -> url(endpoint.as(Endpoint.class)))
+                .toList();
     }
 
     /** A route without a URL is listed only if IPv4 clients cannot reach it. */
@@ -36,8 +38,7 @@ public final class RouteUrls {
             return Stream.of(new Receipt.Url(endpoint.url(), note(endpoint)));
         }
         return endpoint.reasonCode().equals("ipv4_not_enabled")
-                ? Stream.of(new Receipt.Url(
-                        endpoint.hostname() + ":" + endpoint.listenPort(), endpoint.detail()))
+                ? Stream.of(new Receipt.Url(endpoint.hostname() + ":" + endpoint.listenPort(), endpoint.detail()))
                 : Stream.empty();
     }
 

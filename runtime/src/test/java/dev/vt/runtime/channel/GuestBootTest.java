@@ -183,8 +183,18 @@ final class GuestBootTest {
     void aNewVolumeGetsLargeFilesOfTheImage() throws Exception {
         GuestConfig plain = config("echo $(busybox stat -c %s /srv/large) $(busybox stat -c %u /srv) $PWD");
         GuestConfig withVolume = new GuestConfig(
-                plain.version(), plain.instanceId(), plain.hostname(), plain.process(), List.of(), plain.network(), false, plain.scratch(), plain.scratchBytes(),
-                List.of(new GuestConfig.Volume("/srv", GuestVm.VOLUME_UUID, false)), plain.stopSignal(), plain.stopGraceMs());
+                plain.version(),
+                plain.instanceId(),
+                plain.hostname(),
+                plain.process(),
+                List.of(),
+                plain.network(),
+                false,
+                plain.scratch(),
+                plain.scratchBytes(),
+                List.of(new GuestConfig.Volume("/srv", GuestVm.VOLUME_UUID, false)),
+                plain.stopSignal(),
+                plain.stopGraceMs());
         try (GuestChannel channel = vm.open(events)) {
             channel.configure(withVolume, TIMEOUT);
             Await.until(TIMEOUT, () -> !events.lines(LogRecord.Stream.STDOUT).isEmpty());

@@ -99,7 +99,8 @@ final class GuestVm implements AutoCloseable {
         Files.createDirectories(tree.resolve("run/app/sub"));
         Files.writeString(Files.createDirectories(tree.resolve("var/db/conf")).resolve("seed"), "from the image\n");
         Files.setPosixFilePermissions(tree.resolve("var/db"), PosixFilePermissions.fromString("rwxr-x--x"));
-        try (RandomAccessFile large = new RandomAccessFile(Files.createDirectories(tree.resolve("srv")).resolve("large").toFile(), "rw")) {
+        try (RandomAccessFile large = new RandomAccessFile(
+                Files.createDirectories(tree.resolve("srv")).resolve("large").toFile(), "rw")) {
             large.setLength(65 << 20);
         }
         Files.copy(Path.of("/bin/busybox"), tree.resolve("bin/busybox"));

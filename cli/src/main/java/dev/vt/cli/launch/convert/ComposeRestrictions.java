@@ -21,8 +21,7 @@ final class ComposeRestrictions {
             "(?i)\\.(?:conf|cfg|cnf|ini|acl|env)\\b|htpasswd|password|htaccess|auth(?!or)|Caddyfile|/(?:config|settings|users)\\.\\w+|/etc/(?:nginx|caddy|apache2|httpd)(?!/(?:ssl|certs))|/etc/.*\\.(?:ya?ml|toml|json|xml)");
 
     /** The list ends before the key of the next label, which has a dot or an equals sign. */
-    private static final Pattern MIDDLEWARES =
-            Pattern.compile("\\.middlewares=([$\\w@-]++(?:, *[\\w@-]++(?![.=]))*)");
+    private static final Pattern MIDDLEWARES = Pattern.compile("\\.middlewares=([$\\w@-]++(?:, *[\\w@-]++(?![.=]))*)");
 
     private ComposeRestrictions() {}
 

@@ -701,8 +701,8 @@ class ComposeConversionTest {
         Files.createDirectory(directory.resolve("site"));
         images.put("a", new ImageFacts(List.of(), List.of("/www", "/www/uploads"), null));
 
-        Result result = convert(
-                "services: {web: {image: a, volumes: [./acme:/etc/acme.sh, ./new:/acme.sh, ./site:/www:ro]}}");
+        Result result =
+                convert("services: {web: {image: a, volumes: [./acme:/etc/acme.sh, ./new:/acme.sh, ./site:/www:ro]}}");
 
         assertThat(result.conversion.storage()).containsOnlyKeys("./acme", "./new", "web:/www/uploads");
         assertThat(result.text).doesNotContain("file = true");
