@@ -510,8 +510,8 @@ class VolumeJobHandlersTest {
         String unread = backedUp();
         String read = backedUp();
         backedUp();
+        planned(restore(read).id());
         server.advance(Duration.ofHours(2));
-        restore(read);
         shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
         ObjectNode document = Json.object();
         document.putObject("document")
