@@ -41,6 +41,7 @@ final class OutcomeGoldens extends GoldenCases {
                         "GET " + O + "/deploys/" + DEPLOY_2,
                         Fixtures.deploy(DEPLOY_2, RELEASE_12, "superseded", "superseded by deploy " + ROLLBACK))));
         both("scale-wait-failed", "scale web=3 --wait", exits.andThen(DeployGoldens::scaled));
+        text("scale-stop-with-dependents", "scale db=0 --wait", exits.andThen(DeployGoldens::scaled));
         text(
                 "status-exited",
                 "status",

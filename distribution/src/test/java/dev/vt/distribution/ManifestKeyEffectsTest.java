@@ -8,6 +8,7 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
+import dev.vt.manifest.ProcessSettings;
 import dev.vt.manifest.schema.ManifestSchema;
 import dev.vt.manifest.schema.Shape;
 import dev.vt.manifest.schema.Shape.KnownKey;
@@ -39,27 +40,23 @@ class ManifestKeyEffectsTest {
     private static final String NAME = "a.example";
 
     /** The keys that are not part of the effective manifest. */
-    private static final Map<String, String> OTHER_USES = Map.of(
-            "schema_version",
-            "has one valid value",
-            "app.name",
-            "selects the app in the CLI",
-            "app.project",
-            "selects the project in the CLI",
-            "app.description",
-            "is a note for readers",
-            "image.ref",
-            "selects the image when a release is created",
-            "image.build.context",
-            "is read by the client's build",
-            "image.build.dockerfile",
-            "is read by the client's build",
-            "image.build.target",
-            "is read by the client's build",
-            "image.build.args",
-            "is read by the client's build",
-            "processes.image",
-            "selects the image of a process when a release is created");
+    private static final Map<String, String> OTHER_USES = Map.ofEntries(
+            Map.entry("schema_version", "has one valid value"),
+            Map.entry("app.name", "selects the app in the CLI"),
+            Map.entry("app.project", "selects the project in the CLI"),
+            Map.entry("app.description", "is a note for readers"),
+            Map.entry("image.ref", "selects the image when a release is created"),
+            Map.entry("image.build.context", "is read by the client's build"),
+            Map.entry("image.build.dockerfile", "is read by the client's build"),
+            Map.entry("image.build.target", "is read by the client's build"),
+            Map.entry("image.build.args", "is read by the client's build"),
+            Map.entry("processes.image", "selects the image of a process when a release is created"),
+            Map.entry("processes.build.context", "is read by the client's build"),
+            Map.entry("processes.build.dockerfile", "is read by the client's build"),
+            Map.entry("processes.build.target", "is read by the client's build"),
+            Map.entry("processes.build.args", "is read by the client's build"),
+            Map.entry("processes.copy.source", "is read when the client adds the files to the image"),
+            Map.entry("processes.copy.path", "is read when the client adds the files to the image"));
 
     /** The fields of a workload that only inform. The server derives the vCPUs and the CPU weight from {@code cpuMillis}. */
     private static final Set<String> UNREAD_BY_THE_AGENT =
@@ -127,9 +124,11 @@ class ManifestKeyEffectsTest {
                         table.keys().stream().anyMatch(key -> child(path, key).equals(tested));
                 for (KnownKey key : table.keys()) {
                     String child = child(path, key);
-                    // An override of a volume needs the volume.
-                    boolean needed =
-                            key.absentCode() != null || tested.startsWith(child + ".") || child.equals("volumes");
+                    // An override of a volume needs the volume, and sharing it needs a mount.
+                    boolean needed = key.absentCode() != null
+                            || tested.startsWith(child + ".")
+                            || child.equals("volumes")
+                            || (tested.equals("volumes.shared") && child.equals("processes.mounts"));
                     if (key.unsupported() == null && (holdsKey || needed)) {
                         out.set(key.jsonName(), sample(child, key.shape(), tested, changed));
                     }
@@ -158,8 +157,8 @@ class ManifestKeyEffectsTest {
             throws ReflectiveOperationException {
         if (from instanceof Record && to instanceof Record) {
             for (RecordComponent component : from.getClass().getRecordComponents()) {
-                // These change with every key.
-                if (!Set.of("hash", "settings").contains(component.getName())) {
+                // The hash changes with every key.
+                if (!component.getName().equals("hash")) {
                     collectChanges(
                             accessor(component),
                             component.getAccessor().invoke(from),
@@ -167,6 +166,9 @@ class ManifestKeyEffectsTest {
                             changed);
                 }
             }
+        } else if (from instanceof ProcessSettings before && to instanceof ProcessSettings after) {
+            // The settings hold every key, but the server reads only this one from them.
+            collectChanges("dev/vt/manifest/ProcessSettings.aliases", before.aliases(), after.aliases(), changed);
         } else if (from instanceof Map<?, ?> before && to instanceof Map<?, ?> after) {
             collectChanges(accessor, List.copyOf(before.values()), List.copyOf(after.values()), changed);
         } else if (from instanceof Collection<?> before

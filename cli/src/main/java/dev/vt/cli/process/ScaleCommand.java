@@ -55,9 +55,12 @@ final class ScaleCommand extends VtCommand {
                 "scaling " + session.target().label());
         ScaleReport.noteAutoscaled(session, response.at("resource"), scales);
         String env = session.target().env().str("name");
+        // The processes that need a stopped one cannot become ready.
+        boolean stops = scales.stream().anyMatch(scale -> scale.matches(".*=0+"));
         return EnvWait.finish(
                 session,
                 wait,
+                type -> !stops || scales.stream().anyMatch(scale -> scale.startsWith(type + "=")),
                 new Receipt(
                         "scaled " + String.join(" ", scales),
                         session.target().label(),

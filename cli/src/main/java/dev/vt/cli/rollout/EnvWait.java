@@ -8,24 +8,34 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Waits until every process type of the environment has converged, or one of them has failed. */
 public final class EnvWait {
+    private record Named(String processType) {}
+
     private final Session session;
+    private final Predicate<String> awaited;
     private List<Doc> processes = List.of();
 
-    private EnvWait(Session session) {
+    private EnvWait(Session session, Predicate<String> awaited) {
         this.session = session;
+        this.awaited = awaited;
     }
 
     /** Prints the receipt, after waiting if that was requested, and returns the exit code. */
     public static int finish(Session session, WaitOptions options, Receipt receipt) {
+        return finish(session, options, _ -> true, receipt);
+    }
+
+    /** @param awaited selects the process types to wait for */
+    public static int finish(Session session, WaitOptions options, Predicate<String> awaited, Receipt receipt) {
         if (!options.isRequested()) {
             receipt.print(session);
             return 0;
         }
         Waiter.Result result =
-                follow(session, options, receipt.response().at("receipt").number("event_id"));
+                follow(session, options, receipt.response().at("receipt").number("event_id"), awaited);
         String but = switch (result.outcome()) {
             case SUCCEEDED -> "";
             case FAILED, ROLLED_BACK, SUPERSEDED -> ", but the rollout failed";
@@ -36,8 +46,13 @@ public final class EnvWait {
 
     /** After a failure, prints the last log lines to standard error. */
     public static Waiter.Result follow(Session session, FollowOptions options, long afterEvent) {
+        return follow(session, options, afterEvent, _ -> true);
+    }
+
+    private static Waiter.Result follow(
+            Session session, FollowOptions options, long afterEvent, Predicate<String> awaited) {
         Instant deadline = session.shell().clock().instant().plus(options.limit());
-        EnvWait wait = new EnvWait(session);
+        EnvWait wait = new EnvWait(session, awaited);
         Waiter.Result result = Waiter.follow(session, options, deadline, afterEvent, wait::observe);
         if (result.outcome() == Outcome.FAILED) {
             FailureLogs.print(session, wait.processes, "");
@@ -61,6 +76,7 @@ public final class EnvWait {
         processes = session.api().list(env + "/processes", "reading processes");
         List<Doc> open = processes.stream()
                 .filter(item -> !ProcessStatus.converged(item))
+                .filter(item -> awaited.test(item.as(Named.class).processType()))
                 .toList();
         List<Doc> instances = open.isEmpty() ? List.of() : session.api().list(env + "/instances", "reading instances");
         Map<String, String> lines = new LinkedHashMap<>();
