@@ -128,10 +128,7 @@ final class StatusCommand extends VtCommand {
             return;
         }
         Table table = new Table("ENDPOINT", "STATE", "REASON");
-        endpoints.forEach(item -> table.row(
-                item.get("url").text().orElse(item.str("hostname") + ":" + item.str("listen_port")),
-                item.str("state"),
-                item.str("reason_code")));
+        endpoints.forEach(item -> table.row(RouteUrls.label(item), item.str("state"), item.str("reason_code")));
         session.out().println();
         table.print(session);
     }

@@ -37,9 +37,10 @@ final class ComposeReference {
 
     /** @param image replaces the image of the main service */
     static String text(LaunchTarget target, ComposeSettings settings, @Nullable String image, Conversion conversion) {
-        ManifestEdit manifest = new ManifestEdit(
-                "# Each deploy converts the Compose file. Other tables here override the result; see vt manifest show.\n"
-                        + "schema_version = \"v1\"\n");
+        ManifestEdit manifest = new ManifestEdit("""
+                # Each deploy converts the Compose file. Other tables here override the result; see vt manifest show.
+                schema_version = "v1"
+                """);
         manifest.set(List.of("app", "name"), target.app().as(Named.class).name());
         manifest.set(List.of("app", "project"), target.project().as(Named.class).name());
         if (image != null) {

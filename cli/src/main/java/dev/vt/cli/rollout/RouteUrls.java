@@ -9,7 +9,11 @@ import java.util.stream.Stream;
 
 /** Lists the URLs of an environment's HTTP routes, each with the reason it is not being served yet, if any. */
 public final class RouteUrls {
-    record Endpoint(String url, String hostname, int listenPort, String reasonCode, String detail) {}
+    record Endpoint(String kind, String url, String hostname, int listenPort, String reasonCode, String detail) {
+        String label() {
+            return url.isEmpty() ? hostname + ":" + listenPort + (kind.equals("udp") ? "/udp" : "") : url;
+        }
+    }
 
     private RouteUrls() {}
 
@@ -38,8 +42,13 @@ public final class RouteUrls {
             return Stream.of(new Receipt.Url(endpoint.url(), note(endpoint)));
         }
         return endpoint.reasonCode().equals("ipv4_not_enabled")
-                ? Stream.of(new Receipt.Url(endpoint.hostname() + ":" + endpoint.listenPort(), endpoint.detail()))
+                ? Stream.of(new Receipt.Url(endpoint.label(), endpoint.detail()))
                 : Stream.empty();
+    }
+
+    /** Returns the endpoint's URL, or else its port. */
+    public static String label(Doc endpoint) {
+        return endpoint.as(Endpoint.class).label();
     }
 
     /** Returns why the endpoint is not being served; empty if it is. */

@@ -124,6 +124,13 @@ public final class Relay implements AutoCloseable {
     }
 
     private InetAddress addressOf(Endpoint endpoint) {
+        InetAddress address = configuredAddress(endpoint);
+        return address.isAnyLocalAddress() && endpoint.port() == HostAddresses.DNS_PORT
+                ? HostAddresses.insteadOf(address)
+                : address;
+    }
+
+    private InetAddress configuredAddress(Endpoint endpoint) {
         if (endpoint.isShared()) {
             return local.listenAddress();
         }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
@@ -18,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 final class UdpListeners {
     private static final Logger log = LoggerFactory.getLogger(UdpListeners.class);
-    private static final int DNS = 53;
-    /** Loopback and the agent's devices, which have the addresses of the overlay and of its resolver. */
-    private static final Pattern INTERNAL_DEVICE = Pattern.compile("lo|v[a-z0-9][0-9a-hjkmnp-tv-z]{11,}");
 
     private final Map<InetSocketAddress, SelectionKey> open = new HashMap<>();
     private final Set<InetSocketAddress> failed = new HashSet<>();
@@ -39,11 +34,7 @@ final class UdpListeners {
 
     void readHostAddresses() {
         try {
-            hostAddresses = NetworkInterface.networkInterfaces()
-                    .filter(device -> !INTERNAL_DEVICE.matcher(device.getName()).matches())
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .filter(address -> !address.isLinkLocalAddress())
-                    .toList();
+            hostAddresses = HostAddresses.all();
         } catch (SocketException e) {
             log.debug("host addresses could not be read, using the previous ones", e);
         }
@@ -127,7 +118,7 @@ final class UdpListeners {
         try {
             // A successor binds beside this process. On port 53 that would also split the queries with the edge's own
             // name server.
-            return channel.setOption(StandardSocketOptions.SO_REUSEPORT, local.getPort() != DNS)
+            return channel.setOption(StandardSocketOptions.SO_REUSEPORT, local.getPort() != HostAddresses.DNS_PORT)
                     .bind(local)
                     .configureBlocking(false)
                     .register(selector, SelectionKey.OP_READ);
