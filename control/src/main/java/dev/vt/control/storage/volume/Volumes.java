@@ -387,8 +387,10 @@ public final class Volumes {
         Set<String> allowed = nodeId != null ? Set.of() : regionsForRestore(sourceId);
         String id = draft.newId("vol");
         VolumeWriter writer = new VolumeWriter(this, draft, Objects.requireNonNull(owner.orgId()), restoreId);
-        Optional<HomeNodePlanner.Choice.Home> home =
-                writer.place(new HomeNodePlanner.Wanted(sizeBytes, nodeId, List.of(), 0, List.of()).within(allowed));
+        String wantedNode =
+                nodeId != null ? nodeId : nodeOfNeighbours(sourceId, sizeBytes).orElse(null);
+        Optional<HomeNodePlanner.Choice.Home> home = writer.place(
+                new HomeNodePlanner.Wanted(sizeBytes, wantedNode, List.of(), 0, List.of()).within(allowed));
         Optional<CreatedVolume> made = home.filter(found -> writer.create(
                         id,
                         owner,
@@ -406,6 +408,29 @@ public final class Volumes {
                 .map(found -> new CreatedVolume(id, found.nodeId()));
         writer.finish();
         return made;
+    }
+
+    /**
+     * Returns the node of a volume whose environment has further volumes there, if it can take a copy. A process may need them together,
+     * so a copy on another node could not replace the volume.
+     */
+    private Optional<String> nodeOfNeighbours(String volumeId, long sizeBytes) {
+        Volume volume = find(volumeId).orElse(null);
+        if (volume == null || !(volume.attachment() instanceof Attachment attachment)) {
+            return Optional.empty();
+        }
+        String nodeId = volume.definition().homeNodeId();
+        boolean hasNeighbours = attachments(
+                        Objects.requireNonNull(attachment.row().envId()))
+                .stream()
+                .flatMap(other -> find(other.definition().volumeId()).stream())
+                .anyMatch(other -> !other.id().equals(volumeId)
+                        && other.definition().homeNodeId().equals(nodeId));
+        HomeNodePlanner.Wanted there = new HomeNodePlanner.Wanted(sizeBytes, nodeId, List.of(), 0, List.of());
+        return hasNeighbours
+                        && HomeNodePlanner.choose(candidates(), there, limits()) instanceof HomeNodePlanner.Choice.Home
+                ? Optional.of(nodeId)
+                : Optional.empty();
     }
 
     Set<String> regionsForRestore(String sourceId) {

@@ -211,7 +211,7 @@ public final class VolumeJobs {
     /**
      * Starts to restore a backup into a new volume. Returns empty if the draft is refused.
      *
-     * @param nodeId the node for the new volume; null for the one with the most free space in the region of the original
+     * @param nodeId the node for the new volume; null to choose one in the region of the original
      */
     Optional<Volumes.CreatedVolume> restore(
             Draft draft, Backup backup, String restoreId, String name, @Nullable String nodeId) {

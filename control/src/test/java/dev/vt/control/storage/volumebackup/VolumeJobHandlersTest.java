@@ -505,6 +505,42 @@ class VolumeJobHandlersTest {
     }
 
     @Test
+    void aRestoreStaysWithTheOtherVolumesOfItsEnvironment() {
+        store();
+        String backup = backedUp();
+        shop.deployed("shop", """
+                schema_version = "v1"
+                volumes = [{ name = "other", size = "1Gi" }]
+                [processes.web]
+                command = ["serve"]
+                resources.memory = "128Mi"
+                mounts = [{ volume = "other", path = "/other" }]
+                """);
+        TestReply attached = shop.client()
+                .post(
+                        shop.env() + "/attachments",
+                        Json.object()
+                                .put("volume_id", volume)
+                                .put("process_type", "web")
+                                .put("mount_path", "/data"));
+        assertThat(attached.status()).as(attached.toString()).isLessThan(300);
+
+        try (TestNode empty = TestNode.on(server, "empty")) {
+            await(
+                    "active",
+                    () -> server.operator()
+                            .get("/v1/nodes/" + empty.id())
+                            .json()
+                            .path("state")
+                            .asText()
+                            .equals("active"));
+            assertThat(get("/restores/" + restore(backup).id()).toString())
+                    .contains(node.id())
+                    .doesNotContain(empty.id());
+        }
+    }
+
+    @Test
     void theDailyBackupFreesPrunedBackupsThatNoRestoreReads() {
         store();
         String unread = backedUp();
