@@ -80,18 +80,18 @@ class LogForwarderTest {
         return thread;
     }
 
-    private LogForwarder lines(LogStore store, int port, Duration stall) {
+    private LogForwarder lines(LogStore store, int port, Duration settled, Duration stall) {
         LogDestination to = LogDestination.parse("test=tcp://127.0.0.1:" + port);
         return new LogForwarder(
                 "test",
                 store,
                 losses -> new TcpExporter(
-                        to, new CollectorCredentials("test", Map.of()), LogForwarders::line, SETTLED, stall),
+                        to, new CollectorCredentials("test", Map.of()), LogForwarders::line, settled, stall),
                 sent());
     }
 
     private Thread forward(LogStore store, int port) {
-        return run(lines(store, port, Duration.ofSeconds(30)));
+        return run(lines(store, port, SETTLED, Duration.ofSeconds(30)));
     }
 
     private LogForwarder otlp(LogStore store, int port, Duration answer) {
@@ -202,7 +202,9 @@ class LogForwarderTest {
         LogStore store = store();
         String text = "x".repeat(10_000);
         try (ServerSocket collector = listen()) {
-            LogForwarder forwarder = lines(store, collector.getLocalPort(), Duration.ofSeconds(3));
+            // Lines count as delivered once they have settled, which must not happen while the buffers fill.
+            Duration settled = Duration.ofMinutes(5);
+            LogForwarder forwarder = lines(store, collector.getLocalPort(), settled, Duration.ofSeconds(3));
             run(forwarder);
             try (Socket stalled = collector.accept()) {
                 for (int i = 0; i < 2000; i++) {
