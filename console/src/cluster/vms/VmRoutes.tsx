@@ -3,7 +3,13 @@ import { envHref, useEnvironments, useList, useSession } from '../../api';
 import { Empty, Table } from '../../ui';
 import type { Vm } from './lifecycle';
 
-const KINDS = { http: 'HTTPS', http_terminate: 'HTTPS', tls_passthrough: 'TLS passthrough', tcp_raw: 'TCP', udp: 'UDP' };
+const KINDS = {
+  http: 'HTTPS',
+  http_terminate: 'HTTPS',
+  tls_passthrough: 'TLS passthrough',
+  tcp_raw: 'TCP',
+  udp: 'UDP',
+};
 
 /** A route belongs to an environment, on whose page it is created and changed. */
 export function VmRoutes({ vm }: { vm: Vm }) {
